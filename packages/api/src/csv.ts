@@ -1,6 +1,6 @@
 /**
- * CSV (RFC 4180) that a spreadsheet opens without running or changing anything in it. Strings are always in quotes, so a missing
- * value, the empty string, `null` and `"null"` are four different fields.
+ * Writes CSV (RFC 4180) that a spreadsheet can open without evaluating or changing any value. Strings are always quoted, so a
+ * missing value, the empty string, `null` and `"null"` can be told apart.
  */
 
 /** A value that stays JSON text, because parsing would round its numbers. */

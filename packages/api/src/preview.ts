@@ -1,4 +1,4 @@
-/** What `grevy preview` and its page exchange (ADR 139). These routes are no part of `/v2`. */
+/** The data that the server of `grevy preview` exchanges with its web page (ADR 139). These routes are not part of `/v2`. */
 
 export type PreviewKind = 'form' | 'bpmn' | 'dmn';
 
@@ -29,7 +29,7 @@ export interface PreviewFinding {
   readonly file: string;
   readonly line?: number | undefined;
   readonly column?: number | undefined;
-  /** The text of the line. */
+  /** The text of the source line that the finding refers to. */
   readonly excerpt?: string | undefined;
   readonly elementId?: string | undefined;
   readonly label?: string | undefined;

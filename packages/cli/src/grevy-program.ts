@@ -129,7 +129,7 @@ function refuseUnknown(group: Command): void {
 
 /** Turns an error in the flags or arguments of a command into a usage failure. */
 function asUsageFailure(error: unknown): unknown {
-  // Commander's message for this error is not meant for people.
+  // Commander throws this error if no command is given. Its own message is not meant for users.
   if (error instanceof CommanderError && error.code === 'commander.help') {
     return new UsageFailure('Name a command; --help lists them');
   }

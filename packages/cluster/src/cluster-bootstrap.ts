@@ -101,8 +101,9 @@ export function deletePartialImport(
     const withoutNote: number[] = [];
     for (let partitionId = 1; partitionId <= partitionsCount; partitionId++) {
       const { stream, subject } = bootstrapRecordOf(clusterName, partitionId);
-      // Delete the streams that an unfinished bootstrap has left, which have no bootstrap record. NATS may wrongly answer "not
-      // found" for a stream, so the missing record counts only after the stream has been seen to exist.
+      // Streams without a bootstrap record are left over from an unfinished bootstrap, and are deleted. NATS may wrongly report
+      // that a stream does not exist, which would look like a missing record. So the record is read only after the stream has
+      // been found.
       if (!(await exists(stream))) continue;
       if ((await readNote(connection, stream, subject)) !== undefined) throw clusterExistsError(settings);
       withoutNote.push(partitionId);

@@ -48,15 +48,15 @@ export const GREETING_PERIOD_MS = 1000;
 export const GREETING_BYTES = 64 * 1024;
 
 /**
- * A process whose only contact point is itself cannot ask another process which installation it belongs to. It learns that from
- * the login attempts of the brokers, which NATS logs. It first waits this many rounds, because the brokers try only once a
- * second.
+ * A process whose only contact point is itself cannot ask other processes which installation it belongs to. It learns that from
+ * the brokers' login attempts, which NATS logs. Brokers try only once a second, so the process waits for this many polling rounds
+ * before it relies on that log.
  */
 export const ROUNDS_UNTIL_CALLERS_COUNT = 3;
 
 /**
- * How long a broker of a cluster copy that version 1.5.0 restored listens for a heartbeat at a contact point, to check that it
- * does not lead to the original cluster. A broker that is still starting sends none.
+ * Applies to a cluster copy that version 1.5.0 has restored from a backup. Its brokers check that no contact point leads to the
+ * original cluster, by listening there for heartbeats for this long. A broker that is still starting sends no heartbeats.
  */
 export const OLDER_COPY_LISTEN_MS = 5000;
 
@@ -90,7 +90,10 @@ export const WAITING_LINE_MS = 10_000;
 export const SNAPSHOT_CHUNK_BYTES = 512 * 1024;
 export const SNAPSHOT_CHUNKS_AT_ONCE = 8;
 
-/** A transfer of a snapshot checks the free space again after this many bytes, because other copies may run beside it. */
+/**
+ * A snapshot transfer checks the free disk space again after this many bytes, because other transfers may be filling the same
+ * disk.
+ */
 export const SNAPSHOT_SPACE_CHECK_BYTES = 64 * 1024 * 1024;
 
 /** The timeout of the first attempt at one request of a long transfer, and the pause before each further attempt. */
@@ -128,7 +131,7 @@ export const MOVED_MESSAGES_AT_ONCE = 16;
  */
 export const COMPACTION_LOG_BYTES = 64 * 1024 * 1024;
 
-/** About how much of the log one request deletes. */
+/** The approximate number of bytes of the log that one compaction request deletes. */
 export const COMPACTION_SLICE_BYTES = 32 * 1024 * 1024;
 
 /** How often the leader checks whether the log can be compacted. The setting `snapshotPeriod` overrides it. */
@@ -193,8 +196,8 @@ export const PROBE_AGAIN_MS = 10;
 export const PROBES_UNTIL_GONE = 3;
 
 /**
- * For this long after a broker was first heard, a failed probe of it is not trusted, because newly connected servers are still
- * renewing their routes. Such a failure counts only after `NO_LEADER_MS`.
+ * For this long after a broker's first heartbeat, a failed probe does not prove that the broker is gone, because newly connected
+ * NATS servers are still renewing their routes. Failed probes then count only once they have lasted for `NO_LEADER_MS`.
  */
 export const STEADY_AFTER_MS = 2000;
 
@@ -213,7 +216,10 @@ export const NO_LEADER_MS = 500;
  */
 export const FIRST_LEADER_MS = 5000;
 
-/** Each replica delays its candidacy this much longer than the previous replica, so that they do not all try at once. */
+/**
+ * When the leader is lost, the replicas try to take over one after another, so that they do not compete. This is the delay
+ * between two of them.
+ */
 export const CANDIDATE_STEP_MS = 150;
 
 /** A follower counts as caught up while it has everything that the leader had this long ago. */
@@ -442,8 +448,8 @@ export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
  * How late Linux may wake the sleeping threads of `nats-server` (timer slack). Without slack, Go's monitor thread wakes so often
- * that it uses a tenth of a lightly loaded cluster's CPU time. Slack also delays Go in reusing a processor that is blocked by a
- * disk sync, so it is set only if there are at least `minProcessors`.
+ * that it uses a tenth of a lightly loaded cluster's CPU time. With slack, Go takes longer to reuse a processor that a disk sync
+ * has blocked. So slack is used only if there are at least `minProcessors` processors.
  */
 export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
 
@@ -457,7 +463,10 @@ export const NATS_SERVER_HEAP_GROWTH_PERCENT = 30;
  */
 export const NATS_SERVER_MEMORY_MIB = { base: 320, perPartition: 24 } as const;
 
-/** The limits in the configuration of the `nats-server` beside a process, so that none of the server's defaults applies. */
+/**
+ * The limits that Grevy writes into the configuration of its local `nats-server`, so that none of the server's default limits
+ * applies.
+ */
 export const NATS_SERVER_LIMITS = {
   /**
    * The storage limit of JetStream. It is larger than any disk, so that only the broker's own checks of free disk space apply. By

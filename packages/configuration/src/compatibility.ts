@@ -45,8 +45,8 @@ export function applyCompatibility(
   const isCamunda = configuration.value(SETTINGS['grevy.camundaHome']) !== undefined;
   const isStated = isCamunda || configuration.given(compatibility) !== undefined;
   const reason = isCamunda ? 'started as camunda' : newerSetting(given, profiles);
-  // The version that is derived from the settings is always 8.9, never 8.10. It also selects the record format, which must not
-  // change for a running exporter just because Grevy is upgraded (ADR 11).
+  // If the compatibility version is inferred from other settings, it is always 8.9, never 8.10. The version also selects the
+  // record format, and an upgrade of Grevy must not change the format that an existing exporter gets (ADR 11).
   if (reason !== undefined) collected.derive(compatibility, derived('8.9', reason));
   const version = configuration.value(compatibility);
   const isNewer = version !== '8.3';

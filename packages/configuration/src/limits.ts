@@ -34,15 +34,15 @@ export const MAX_CLOCK_SKEW_MS = 300_000;
 export const MAX_GATEWAY_PROCESSES = 64;
 
 /**
- * When Grevy replaces another engine, its keys start this far above that engine's highest known key. The margin covers that
- * engine's other partitions, and the keys that it still issues: 10,000 a second on one partition for 79 days, or 100 a second for
- * 21 years.
+ * When Grevy replaces another engine, Grevy's keys start this far above the other engine's highest known key. The margin covers
+ * keys of that engine's other partitions, and keys that it goes on issuing. On one partition, it lasts 79 days at 10,000 keys a
+ * second, or 21 years at 100 a second.
  */
 export const LOWEST_KEY_MARGIN = 2 ** 36;
 
 /**
- * The largest counter that another engine's highest key may have. This leaves Grevy about three quarters of its 2^45 keys for
- * each partition.
+ * When Grevy replaces another engine, its keys continue above that engine's highest key. This is the largest counter part that
+ * such a key may have. It leaves about three quarters of each partition's 2^45 keys to Grevy.
  */
 export const MAX_FOREIGN_KEY_COUNTER = 2 ** 43;
 

@@ -1,4 +1,7 @@
-/** A Kafka client whose every connection passes the address policy, also those to the brokers that a cluster advertises. */
+/**
+ * A Kafka client that checks every connection against the address policy, including the connections to brokers that the Kafka
+ * cluster advertises.
+ */
 import type { Socket } from 'node:net';
 import { type ConnectorContext, ConnectorError, ConnectorInputError, messageOf } from '@grevy/connectors';
 import { correctKafkaJs } from '@grevy/exporter-kafka/library-corrections';

@@ -18,7 +18,7 @@ export interface ConnectorServices extends JobServices {
   readonly stopped: AbortSignal;
 }
 
-/** The error message of a job or an instance, as the log may show it. */
+/** Returns the error message of a job or an instance in the form that may be logged. */
 export function loggedError({ hidesErrorMessages }: ConnectorServices, message: string): string {
   return hidesErrorMessages === true ? '(hidden)' : withoutResponse(message);
 }

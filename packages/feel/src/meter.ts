@@ -17,16 +17,19 @@ export interface Budget {
   /** Function invocations that are open. A host function that evaluates again with this budget adds to them. */
   callDepth?: number;
   /**
-   * The extra steps that are charged for each potentially slow operation, which is a call of a built-in function or arithmetic on
-   * anything but small integers. With a surcharge, the strings of a call also cost one step per character. Callers set it if they
-   * need a tight time limit. The default is no surcharge.
+   * The extra steps that are charged for each potentially slow operation: a call of a built-in function, or arithmetic on
+   * anything but small integers. If it is set, the strings in such a call also cost one step per character. Callers set it if
+   * they need a tight time limit.
    */
   readonly surcharge?: number;
   /**
    * A hint that is appended to the failure message when the steps run out, such as the name of the setting that raises the limit.
    */
   readonly hint?: string | undefined;
-  /** Called after each evaluation with the steps that it has taken, except those whose work a cache has saved. */
+  /**
+   * Called after each evaluation with the number of steps that it has taken. Steps that were charged for cached results are not
+   * included.
+   */
   readonly onSpent?: ((steps: number) => void) | undefined;
   /**
    * Called about every ten milliseconds during an evaluation. The evaluation blocks the thread, so a timer could not be used for
@@ -42,7 +45,7 @@ class Meter {
   retainedBytes = 0;
   /** The estimated memory of the parsed variables, which stay cached until the evaluation ends. */
   cachedBytes = 0;
-  /** Steps that were charged for results from a cache, and have taken no time. */
+  /** The steps that were charged for cached results, although no work was done for them. */
   savedSteps = 0;
   cleanups: (() => void)[] | undefined;
   failure: string | undefined;
@@ -58,8 +61,8 @@ class Meter {
 }
 
 /**
- * Returns the number of remaining steps at which progress is reported next. It is a multiple of a fixed interval and not relative
- * to the current evaluation, so that many short evaluations that share a budget also trigger reports.
+ * Returns the number of remaining steps at which `onProgress` is called next. Reports are due at fixed points of the whole
+ * budget, and not relative to the start of each evaluation. So many short evaluations that share a budget also trigger reports.
  */
 function nextReportOf({ steps }: Budget): number {
   return Math.max(Math.ceil(steps / STEPS_PER_PROGRESS_REPORT) - 1, 0) * STEPS_PER_PROGRESS_REPORT;

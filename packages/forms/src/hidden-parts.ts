@@ -1,5 +1,6 @@
 /**
- * Decides whether a string with placeholders is the stored string as it was displayed, or an edit of it that cannot be applied.
+ * Decides whether a string with "(hidden)" placeholders is just the masked form of the stored string. If it is not, the user has
+ * edited the string, and that edit cannot be applied.
  */
 import type { FormBudget } from './form-budget.js';
 import { PLACEHOLDER } from './form-json.js';

@@ -1,6 +1,7 @@
 /**
- * The variables that an open form sends: its fields, merged into the latest variables. An editable field is sent even if it is
- * untouched, because somebody else may have changed its variable, and the process has to get what this person saw.
+ * Computes the variables that an open form sends, by merging its fields into the latest variables. An editable field is sent even
+ * if the person has not touched it. Somebody else may have changed its variable, and the process has to get the value that this
+ * person saw.
  */
 import { FeelContext, type FeelValue, MapContext } from '@grevy/feel';
 import type { FilledField, FilledRow } from './filled-field.js';
@@ -15,9 +16,9 @@ export interface SentVariables {
   /** The variables to send, as a JSON object with a placeholder for each masked value. */
   readonly variables: string;
   /**
-   * The value for `Submission.keptValues`. For each placeholder in the sent variables, it maps the placeholder's JSON Pointer to
-   * the pointer of the stored value that it stands for. It also lists the masked fields that have validation rules, because only
-   * the server can validate their values.
+   * The value for `Submission.keptValues`. It maps the JSON Pointer of each placeholder in the sent variables to the pointer of
+   * the stored value that the placeholder stands for. It also lists the masked fields that have validation rules, because only
+   * the server knows their values and can validate them.
    */
   readonly keptValues: Readonly<Record<string, string>>;
 }
@@ -30,9 +31,9 @@ export class HiddenPartSent extends Error {}
 
 interface Patch {
   /**
-   * Whether the patch really changes a value. It is false for an untouched form field that is empty or unchanged. Such a field is
-   * written into an existing variable only if another field changes that variable anyway. Even then, the field never overwrites a
-   * value of a different type.
+   * Whether the patch really changes a value. It is false for a form field that the person has not touched and that is empty or
+   * unchanged. Such a field is written into an existing object variable only if another field changes that object anyway. Even
+   * then, it never overwrites a value of a different type.
    */
   readonly isChange: boolean;
   applyTo(value: Value): FeelValue;

@@ -23,7 +23,10 @@ export const MAX_HEADER_BLOCK_BYTES = 65_536;
  */
 export const MAX_INDEXED_VALUES = 8;
 
-/** The maximum number of header names whose values the encoder counts for `MAX_INDEXED_VALUES`. */
+/**
+ * The encoder counts the distinct values of each header name, to enforce `MAX_INDEXED_VALUES`. It does so for at most this many
+ * names.
+ */
 export const MAX_COUNTED_NAMES = 256;
 
 /** The maximum number of decoded header blocks that are cached while the dynamic table is unchanged. */

@@ -1,6 +1,6 @@
 /**
- * Sends the alerts of one channel. It consumes no records, and is an exporter only so that it runs on one leader with replicated
- * metadata.
+ * Sends the alerts of one channel. It consumes no records. It is implemented as an exporter only because an exporter runs on one
+ * leader at a time, and its metadata is replicated.
  */
 import type { BatchExporterContext, Exporter, ExporterController } from '@grevy/exporter-api';
 import type { AlertSource } from './alerts/alert-source.js';

@@ -39,9 +39,9 @@ export class TraceIds {
 
   /** Returns the span ID of a single record, for events that can happen several times to the same key. */
   spanIdOfRecord(partitionId: number, position: number): string {
-    // Positions repeat across partitions, so the partition and the position are combined like a key. That number is subtracted
-    // from the seed, whereas `spanId` adds its key. A record thus never gets the span ID of an entity whose key is the same
-    // number.
+    // Different partitions have the same positions, so the partition and the position are combined into one number, as in a key.
+    // That number could equal an entity's key. It is therefore subtracted from the seed, whereas `spanId` adds the key, so that
+    // the two span IDs differ.
     return hex(scramble(scramble(this.#seed - keyToInt64(makeKey(partitionId, position)))));
   }
 

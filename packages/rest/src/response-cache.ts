@@ -31,7 +31,7 @@ export class ResponseCache {
    * Returns a cached response, or computes a new one by calling `answered`.
    * @param query the cache key, which is equal for callers who get the same response
    * @param heard the number of the last change notification that the caller has received; older responses are not used
-   * @param gone is aborted when this caller disconnects
+   * @param gone a signal that aborts when this caller disconnects
    */
   to(
     query: string,

@@ -4,15 +4,15 @@ import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 const FLAGS = [
   // Without this flag, V8 lets the heap grow to four times its live size on a machine with much memory.
   { setting: '--heap-growing-percent=70', unless: /heap-growing-percent/ },
-  // Without this flag, a burst of waiting requests convinces V8 that request objects are long-lived, and it allocates them in the
-  // old generation from then on. A finished request and its variables then stay in memory until the next full collection.
+  // Without this flag, a burst of waiting requests convinces V8 that request objects are long-lived. V8 then allocates all later
+  // ones in the old generation. A finished request and its variables would stay in memory until the next full collection.
   { setting: '--no-allocation-site-pretenuring', unless: /allocation-site-pretenuring/ },
 ];
 
 /**
- * Makes V8 collect the young generation before it is full. From Node.js 24 on, that generation is up to four times as large if
- * the heap limit is high. A running process cannot make it smaller, but with early collections most of it is never used, and so
- * takes no physical memory.
+ * Makes V8 collect the young generation before it is full. From Node.js 24 on, a high heap limit makes that generation up to four
+ * times as large, and a running process cannot shrink it. With early collections, most of it is never used, and so takes no
+ * physical memory.
  */
 const EARLY_SCAVENGES = { setting: '--minor-gc-task-trigger=25', unless: /minor-gc-task|semi-space-size/ };
 const LARGE_HEAP_BYTES = 2 ** 31;

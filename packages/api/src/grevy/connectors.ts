@@ -51,7 +51,7 @@ export const webhookClaimRequest = object({
   tenantId: optional(text),
   /** The tenants that the connectors work for; all of the caller's by default. */
   tenantIds: optional(listOf(text)),
-  /** Whether the claim replaces the owner that is stored for the caller. */
+  /** Whether `tenantId` is to replace the owner that is stored from the caller's earlier claim of this webhook ID. */
   isMove: optional(flag, false),
 });
 

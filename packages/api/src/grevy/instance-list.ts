@@ -19,7 +19,7 @@ export const listedInstance = typedAs<ListedInstance>(
   }),
 );
 
-/** The result of a search by words, across all pages. */
+/** The keys of all process instances that a search by words has found, not only those on the current page. */
 export const caseSearch = object({
   processInstanceKeys: listOf(key),
   /** False if only the newest instances were searched. */
@@ -30,9 +30,11 @@ export type CaseSearch = Result<typeof caseSearch>;
 
 /** A value of an instance that contains a searched word. */
 export interface ValueMatch {
-  /** A variable or a field such as `customer.name`, or else `business ID` or `tag`. */
+  /**
+   * Where the value was found: the name of a variable, a field path such as `customer.name`, or the text `business ID` or `tag`.
+   */
   readonly name: string;
-  /** The string or the number, shortened around the word. */
+  /** The matching string or number, shortened to the part around the searched word. */
   readonly text: string;
 }
 

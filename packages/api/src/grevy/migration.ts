@@ -92,8 +92,8 @@ const keptProperty = object({
 });
 
 /**
- * The instances that lack a variable which the target reads in a later step, but writes only in steps that the instances have
- * already passed.
+ * A group of instances that lack a variable. The target process reads that variable in a later step, but writes it only in steps
+ * that these instances have already passed.
  */
 const missingVariable = object({
   name: text,
@@ -103,7 +103,10 @@ const missingVariable = object({
   ...instanceFields,
 });
 
-/** The instances in which an open task keeps another form, or a called instance another version, than the target would use. */
+/**
+ * A group of instances that keep an old model after the migration. Either an open task keeps its form, or a called instance keeps
+ * its process version, although the target process would use another one.
+ */
 const keptModel = object({
   /**
    * The ID of the called process that contains the element, or null if the element is in the migration's target process itself.
@@ -113,7 +116,7 @@ const keptModel = object({
   kind: choice('process', 'form'),
   /** The ID of the old form or called process that the instances keep using after the migration. */
   id: text,
-  /** One sentence for each result of the kept form or process that the target would misinterpret. */
+  /** The results of the old form or called process that the target process would misinterpret, each described in one sentence. */
   misfits: listOf(text),
   ...instanceFields,
 });
@@ -149,7 +152,7 @@ const tokenConflict = object({
  */
 const immediateEvent = object({ elementId: text, isTimer: flag, ...instanceFields });
 
-/** A finding of any kind that a strict migration refuses. Findings that differ only in their values have the same ID. */
+/** A finding that makes a strict migration fail. Findings that differ only in their values share one ID. */
 const conflict = object({ id: text, message: text, count: integer });
 
 const reportFields = {
@@ -193,8 +196,8 @@ export const migrationDryRun = object({
   uncheckedVariableReasons: listOf(text),
   conflicts: listOf(conflict),
   /**
-   * A fingerprint of the state of each migratable instance whose tokens were checked. A migration that passes it is rejected if
-   * the instance has advanced since this dry run.
+   * For each migratable instance whose tokens were checked, a fingerprint of its state. If a migration request includes the
+   * fingerprint, it is rejected if the instance has advanced since this dry run.
    */
   fingerprints: listOf(object({ processInstanceKey: key, fingerprint: text })),
   /** Whether the filter matches more instances than one request checks. */

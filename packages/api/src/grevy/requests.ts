@@ -1,4 +1,7 @@
-/** What a requester sees: the processes that they may start, and the instances that they have started. */
+/**
+ * The API schemas for requesters, who are people that start processes from the task list. They see the processes that they may
+ * start, and the instances that they have started.
+ */
 import { DEFAULT_REQUESTS, MAX_REQUEST_KEYS } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
@@ -66,7 +69,7 @@ const REQUEST_FIELDS = {
   outcome: nullable(text),
 };
 
-/** A process instance as the person who has started it may see it. */
+/** The view of a process instance for the person who has started it. */
 export const ownRequest = object(REQUEST_FIELDS);
 
 export type OwnRequest = Result<typeof ownRequest>;
@@ -79,9 +82,7 @@ const pastStep = object({
   assignee: nullable(text),
   /** The signed-in user who has completed the task, if the audit log has that entry. */
   completedBy: nullable(text),
-  /**
-   * The key of the step's user task. A signed-in caller gets it only if the task was assigned to them, and gets null otherwise.
-   */
+  /** The key of the step's user task. For a signed-in caller, it is null unless the task was assigned to that caller. */
   userTaskKey: nullable(key),
 });
 
@@ -99,7 +100,10 @@ const requestHistory = object({
 
 export type RequestHistory = Result<typeof requestHistory>;
 
-/** A request with its history. The history is null only on a server of 1.1 during its upgrade from 1.0. */
+/**
+ * A process instance that the caller has started, with its history. The history is null only during a rolling upgrade from 1.0 to
+ * 1.1.
+ */
 export const requestWithHistory = object({ ...REQUEST_FIELDS, history: nullable(requestHistory) });
 
 export type RequestWithHistory = Result<typeof requestWithHistory>;

@@ -1,5 +1,5 @@
 /**
- * Adds advice on how to grant the missing permission to a permission error. It is used when a deployment or a migration is
+ * Extends a permission error with advice on how to grant the missing permission. It is used when a deployment or a migration is
  * checked in advance.
  */
 import { READY_ROLES } from '@grevy/identity';

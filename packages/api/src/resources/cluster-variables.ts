@@ -1,4 +1,7 @@
-/** Cluster variables. A request has any JSON as value, and a response has its JSON text. */
+/**
+ * The API schemas of cluster variables. In a request, the value is any JSON value. In a response, it is a string with that
+ * value's JSON text.
+ */
 import { contentComparisons, textComparisons } from '../schema/comparisons.js';
 import { mapOf, object } from '../schema/composites.js';
 import { entryConditions } from '../schema/filter.js';

@@ -69,7 +69,7 @@ export const ownAuthorizationSearchResult = named(
   }),
 );
 
-/** The resources for members, whose searches return only the member's id. */
+/** The API resources for the members of a group, role or tenant. Their searches return only each member's id. */
 export const userMemberResource = resource({}, { username: { result: text, sort: true } });
 export const clientMemberResource = resource({}, { clientId: { result: text, sort: true } });
 export const groupMemberResource = resource({}, { groupId: { result: text, sort: true } });
@@ -82,7 +82,10 @@ export type MappingRuleResult = Read<typeof mappingRuleResource.searchResult>;
 export type AuthorizationResult = Read<typeof authorizationResource.searchResult>;
 
 const PROFILE = { name: optional(text), email: optional(text) };
-/** `isSamePerson` is Grevy's own: with it, the new user gets the tasks and requests of a deleted user with that name. */
+/**
+ * The request to create a user. `isSamePerson` is a Grevy extension: if it is set, the new user inherits the tasks and the
+ * started instances of a deleted user with the same username.
+ */
 export const createUserRequest = named(
   'UserRequest',
   object({ username: text, password: text, ...PROFILE, isSamePerson: optional(flag) }),

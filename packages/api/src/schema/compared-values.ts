@@ -43,8 +43,8 @@ const codePointOf = (character: string): number => character.codePointAt(0) ?? 0
 export type CountSteps = (steps: number) => void;
 
 /**
- * Returns a function that tests whether a text matches a pattern with the wildcards `*` and `?`. A test takes linear time. Only a
- * `?` after a `*` can raise that to the pattern's length times the text's length.
+ * Returns a function that tests whether a text matches a pattern with the wildcards `*` and `?`. A test normally takes linear
+ * time. If the pattern has a `?` after a `*`, the time can grow to the pattern's length times the text's length.
  */
 export function like(pattern: string, countSteps?: CountSteps): (text: string) => boolean {
   const parts = Array.from(pattern.matchAll(/\\(.)|[\s\S]/gsu), ([part, escaped]) =>

@@ -1,4 +1,7 @@
-/** Takes the words of `case:` and `contains:` out of a search line, because they are no part of a filter. */
+/**
+ * Parses the text of a search for process instances. The terms `case:` and `contains:` become separate request fields, and all
+ * other terms become the filter.
+ */
 import { CASE, CONTAINS, INSTANCE_TERMS } from './instance-terms.js';
 import { filterOf } from './search-line.js';
 import type { Filter } from './terms.js';

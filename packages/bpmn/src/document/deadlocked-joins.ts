@@ -73,9 +73,9 @@ export function* spreadTokens(
 }
 
 /**
- * Whether a node waits for an external event on a side branch, which starts at a parallel fork and leads to none of the given
- * joins. Such a branch could end the whole scope, and with it a deadlock. But the event may never occur, so the search for
- * deadlocks ignores the branch.
+ * Whether a node waits for an external event on a side branch. A side branch starts at a parallel fork and leads to none of the
+ * given joins. It could resolve a deadlock by ending the whole scope. But the event may never occur, so the search for deadlocks
+ * ignores the branch.
  */
 function isOptionalWait(node: GraphNode, joins: ReadonlySet<GraphNode>): boolean {
   const isForked = node.previous.every((flow) => flow.previous[0]?.gateway === 'parallelGateway');

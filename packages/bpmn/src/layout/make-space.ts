@@ -1,4 +1,7 @@
-/** Enlarges a container or opens a gap, as the space tool of a modeller does. This is the only step that moves shapes which were drawn. */
+/**
+ * Enlarges a container or opens a gap, as the space tool of a BPMN modeler does. This is the only step of the layout that moves
+ * existing shapes.
+ */
 import type { XmlElement } from '@grevy/xml';
 import {
   type Axis,

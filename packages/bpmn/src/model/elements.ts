@@ -126,7 +126,10 @@ export interface BoundaryEvent extends FlowNodeBase<'BOUNDARY_EVENT'> {
   readonly interrupting: boolean;
   /** The activity that the event is attached to. For a multi-instance activity, it is the body. */
   readonly attachedTo: Activity;
-  /** Whether the correlation key of its message sees the input mappings of the activity (spec 30 §14). */
+  /**
+   * Whether the correlation key of this event's message can read the variables that the activity's input mappings create (spec 30
+   * §14).
+   */
   readonly correlatesInActivityScope: boolean;
 }
 

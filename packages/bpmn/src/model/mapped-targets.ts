@@ -88,7 +88,10 @@ export function outerReadsOf(target: MappedTarget): readonly Pick<MappedRead, 'p
   return [...outer.values()];
 }
 
-/** The path of the outer variable whose value a target gets unchanged, also through earlier targets. */
+/**
+ * If a mapping target is an unchanged copy of an outer variable, returns the path of that variable. The value may have been
+ * copied through earlier targets.
+ */
 export function originOf({ passes }: Pick<MappedTarget, 'passes'>): readonly string[] | undefined {
   const end = passes && follow(passes);
   return end?.target === undefined ? end?.path : undefined;
@@ -118,8 +121,8 @@ function innermost(
 }
 
 /**
- * The entries of a context that have been evaluated so far. Functions are kept apart, because FEEL can only call them, and not
- * read them as variables.
+ * The entries of a FEEL context that have been evaluated so far. Entries that are functions are stored separately, because an
+ * expression can call them but cannot read them as variables.
  */
 interface Scope {
   readonly path: readonly string[];

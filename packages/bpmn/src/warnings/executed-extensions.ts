@@ -1,4 +1,7 @@
-/** The `zeebe:` extension elements that are executed: on which elements, and with which attributes (spec 10 §4). */
+/**
+ * Lists the `zeebe:` extension elements that the engine executes, with the BPMN elements that may have them and the attributes
+ * that they support (spec 10 §4).
+ */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, extensionOf, isBpmn, type BpmnDocument } from '../document/bpmn-document.js';
 import { CATCH_EVENTS, THROW_EVENTS } from '../document/element-kinds.js';

@@ -50,9 +50,9 @@ export class InboxReceiver {
       // acknowledgement, or has a new leader.
       this.#acknowledgeSoon(at);
     } else if (previousSequence > this.#acceptedSequence) {
-      // This buffer holds commands that arrived out of order. A sender never has this many in flight, so a full buffer must
-      // contain stale commands from a sender that has lost records. Clearing it is safe, because the sender repeats every
-      // unacknowledged command.
+      // This buffer holds commands that arrived out of order. A sender never has this many commands in flight. So a full buffer
+      // must contain stale commands, from a sender that has since lost log records. Clearing the buffer is safe, because the
+      // sender repeats every unacknowledged command.
       if (this.#early.size >= DELIVERY_WINDOW_COMMANDS) this.#early.clear();
       this.#early.set(previousSequence, command);
     } else {

@@ -1,6 +1,6 @@
 /**
  * Keeps the commands that are postponed because they belong to a long chain of follow-up commands (ADR 266). Later commands
- * overtake them. The oldest postponed command is tracked, because a checkpoint may count only the commands before it as
+ * overtake them. The position of the oldest postponed command is tracked, because a checkpoint must not mark that command as
  * processed.
  */
 import type { AnyRecord } from '@grevy/protocol';

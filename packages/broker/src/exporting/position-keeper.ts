@@ -37,7 +37,7 @@ export class PositionKeeper {
     this.#options = options;
   }
 
-  /** Why the last attempt has failed; undefined if it has not. */
+  /** The reason why the last write of the exporters' positions failed; undefined if it succeeded. */
   get failure(): string | undefined {
     return this.#failure;
   }

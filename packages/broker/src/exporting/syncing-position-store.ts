@@ -1,6 +1,6 @@
 /**
- * A position store that first syncs the files with the exported records, because the log may be compacted as soon as a position
- * is stored.
+ * A store for exporter positions that syncs the exporter's output files before it stores a position. The exported records must be
+ * durable by then, because the log may be compacted as soon as the position is stored.
  */
 import { open } from 'node:fs/promises';
 import { systemErrorCode } from '@grevy/log';

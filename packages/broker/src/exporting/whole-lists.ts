@@ -18,7 +18,10 @@ import { MAX_EXPORTED_LISTS_LENGTH } from '../limits.js';
 import type { StoredPosition } from './position-store.js';
 import type { RebuildOptions } from './record-source.js';
 
-/** The range of positions in which list updates may refer to one base, the record with a list's whole value. */
+/**
+ * A range of log positions. It begins at a record that contains a whole list (the base), and covers the later item updates that
+ * may refer to that record.
+ */
 interface BaseSpan {
   readonly basePosition: number;
   endPosition: number;
@@ -39,8 +42,8 @@ export class WholeLists {
   readonly #open = new Map<Key, OpenList>();
   #spans: BaseSpan[] = [];
   /**
-   * The position of the newest record with a whole list that was needed to rebuild that list, but was no longer in the log. Lists
-   * that build on this or an earlier record are skipped.
+   * A list is rebuilt from its base, the log record that has its whole value. This is the position of the newest base that was
+   * needed but was no longer in the log. Lists with this or an earlier base are skipped.
    */
   #lostPosition = 0;
 
@@ -57,9 +60,9 @@ export class WholeLists {
   }
 
   /**
-   * Continues at the position `to`, which the exporter has found in its target system. Later updates of single list items may
-   * refer to a skipped record with the whole list. It is unknown to which one, so the log is kept from the earliest position that
-   * is possible.
+   * Notes that the exporter jumps from the position `from` to the position `to`, which it has found in its target system. Later
+   * updates of single list items may refer to a skipped record that has the whole list. That record is unknown, so the log is
+   * kept from the earliest position at which it could be.
    */
   moved(from: number, to: number): void {
     for (const scopeKey of this.#open.keys()) this.#close(scopeKey, Infinity);
@@ -120,7 +123,10 @@ export class WholeLists {
     return whole && ExportedRecord.inFormat(recordFormat, whole);
   }
 
-  /** Rebuilds a list from the log. Other lists that begin in the same part of the log are rebuilt too. */
+  /**
+   * Rebuilds a list variable from its item updates in the log. Other lists that begin in the same part of the log are rebuilt
+   * too.
+   */
   async #rebuild(update: ListUpdate): Promise<ReturnType<UpdatedLists['wholeRecordOf']>> {
     const { basePosition, name } = update.value;
     if (basePosition <= this.#lostPosition) return undefined;

@@ -138,9 +138,9 @@ export class CheckpointSchedule {
   }
 
   /**
-   * Whether the state uses so much memory that a checkpoint is due, after which entities can be evicted. If the last checkpoint
-   * failed or freed little memory, the state must first grow by half its memory budget, so that checkpoints do not follow each
-   * other without pause.
+   * Whether the state uses so much memory that a checkpoint is due. Entities can be evicted only once they are in a checkpoint.
+   * If the last checkpoint failed or freed little memory, the state must first grow by half its memory budget, so that
+   * checkpoints do not run back to back.
    */
   #outgrowsBudget(): boolean {
     const { hotBytes, budgetBytes } = this.options.core.engine.state.tables;
@@ -236,8 +236,8 @@ export class CheckpointSchedule {
 
   /**
    * Schedules the next automatic checkpoint after `delayMs`.
-   * @param nextDelayMs the delay from that checkpoint to the one after it. The default differs between replicas, so that replicas
-   * that have just taken a checkpoint at the same time do not keep doing so.
+   * @param nextDelayMs the delay between that checkpoint and the following one. Its default differs between replicas, so that
+   * replicas which have just taken a checkpoint at the same time drift apart.
    */
   #takeAfter(delayMs: number, nextDelayMs = this.#staggered(this.#periodMs)): void {
     this.#timer = this.options.runtime.after(delayMs, () => {

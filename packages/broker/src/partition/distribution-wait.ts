@@ -19,8 +19,8 @@ function waitFor({ valueType, intent }: ValueOf<'COMMAND_DISTRIBUTION'>): Wait {
     case 'CLUSTER_VARIABLE':
     case 'GLOBAL_LISTENER':
       return 'limited';
-    // The responses to these changes wait for every partition, without a timeout. Once the client has the response, no partition
-    // may still activate a paused job, give a task to a deleted group, or use the old clock time.
+    // The responses to these changes wait for every partition, without a timeout. This guarantees that after the response, no
+    // partition activates a paused job, gives a task to a deleted group, or uses the old clock time.
     case 'JOB_POLICY':
     case 'GROUP_NAMES':
     case 'CLOCK':
@@ -40,7 +40,7 @@ export interface DistributionWaitEvents {
   timedOut(receiverId: number): void;
   /** Called when this partition stops while responses are waiting. */
   interrupted(): void;
-  /** Called when a pending command distribution is no longer in memory, and reading it from the checkpoint fails. */
+  /** Called if a pending command distribution has been evicted from memory and cannot be read back from the checkpoint. */
   failed(error: unknown): void;
 }
 
@@ -92,8 +92,9 @@ export class DistributionWait {
   }
 
   /**
-   * Stops waiting for other partitions when the leadership ends. Responses whose wait has a timeout are sent now, because the
-   * next leader finishes distributing their commands. The other responses are dropped, and the caller must fail their requests.
+   * Stops waiting for other partitions, because this broker no longer leads the partition. Responses that wait with a timeout are
+   * sent now, since the next leader finishes distributing their commands. The other responses are dropped, and the caller must
+   * fail their requests.
    */
   stop(): void {
     const limited = [...this.#delayed].filter(([, { timer }]) => timer !== undefined);

@@ -1,6 +1,6 @@
 /**
- * A replica of a partition as its broker uses it: admission of commands, pauses, backups, bans, status and metrics. A single
- * broker is the case of one replica, over the local log (ADR 26).
+ * Hosts one replica of a partition for its broker. It admits commands, and handles pauses, backups, bans, status and metrics. A
+ * single broker uses the same class, with one replica on a local log (ADR 26).
  */
 import type { DueCommand, RequestId } from '@grevy/engine';
 import type { LogBatch } from '@grevy/log';

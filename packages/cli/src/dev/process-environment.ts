@@ -10,7 +10,10 @@ export function shellEnvironment(): NodeJS.ProcessEnv {
   return Object.fromEntries(Object.entries(process.env).filter(([name]) => !added.has(name)));
 }
 
-/** Replaces the variables that an earlier call has added, and keeps those of the shell. */
+/**
+ * Adds these environment variables to `process.env`, in place of those that an earlier call has added. Variables that come from
+ * the shell are never overwritten.
+ */
 export function applyEnvironment(environment: NodeJS.ProcessEnv): void {
   for (const name of added) Reflect.deleteProperty(process.env, name);
   added.clear();

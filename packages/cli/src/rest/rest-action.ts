@@ -1,4 +1,7 @@
-/** Runs commands against the REST API. The client is loaded only when a command runs, so that the others start fast. */
+/**
+ * Runs CLI commands against the REST API. The REST client is loaded only when such a command runs, so that the other commands
+ * start fast.
+ */
 import type { Command } from 'commander';
 import { FlagValues } from '../terminal/flag-options.js';
 import type { RestClient } from './rest-client.js';

@@ -1,4 +1,4 @@
-/** Keeps a command from reaching another server than the one that its flags name. */
+/** Keeps a command from acting on a different server than the one that its flags specify. */
 import { GrevyClient, type TopologyResponse } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';

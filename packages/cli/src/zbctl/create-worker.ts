@@ -114,7 +114,8 @@ export const createWorker: ZbctlCommand = {
 
 /**
  * Runs the handler for a job, and reports the outcome to the gateway. Returns how the job ended, or that the report failed.
- * @param namesEnding whether a handler that fails silently gets a generated error message, which zbctl does not add
+ * @param namesEnding whether to generate an error message if the handler fails without printing one. The original zbctl does not
+ * do that.
  */
 async function handleJob(
   context: JobContext,

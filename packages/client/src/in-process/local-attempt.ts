@@ -1,4 +1,7 @@
-/** One attempt of a call in the same process: its headers, and its end by deadline or signal. */
+/**
+ * Represents one attempt of a call to a gateway in the same process. It holds the call's headers, and ends the attempt at its
+ * deadline or when its signal aborts.
+ */
 import type { LocalCall, Runtime } from '@grevy/protocol';
 import { GatewayError } from '../gateway-error.js';
 import type { Attempt } from '../transport.js';
@@ -8,7 +11,10 @@ export class LocalAttempt implements LocalCall {
   #listeners: (() => void)[] = [];
   #timer: ReturnType<Runtime['after']> | undefined;
 
-  /** @param onCut receives the error if the deadline or the signal ends the attempt before `end` is called */
+  /**
+   * Creates an attempt, which starts with `begin`.
+   * @param onCut receives the error if the deadline or the signal ends the attempt before `end` is called
+   */
   constructor(
     private readonly name: string,
     private readonly attempt: Attempt,

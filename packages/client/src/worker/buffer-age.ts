@@ -1,7 +1,7 @@
 /**
- * Estimates how long a job has waited in its stream's buffers. A job whose deadline is closer than that of a fresh job has waited
- * for the difference. Deadlines use the broker's clock, which can be changed, so the estimate is capped by the time since the
- * buffers were last empty.
+ * Estimates how long a job has waited in the buffers of its job stream. If a fresh job has 30 s left until its deadline, a job
+ * with 20 s left has waited for 10 s. Deadlines use the broker's clock, which can be changed, so the estimate is capped by the
+ * time since the buffers were last empty.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';

@@ -23,8 +23,8 @@ export interface StoredConfiguration {
 }
 
 /**
- * Returns the number of replicas for the stream that stores the cluster configuration. It is at most five, because no partition
- * survives the loss of more brokers than a stream with five replicas does.
+ * Returns the number of replicas for the stream that stores the cluster configuration. It is at most five: such a stream already
+ * survives the loss of as many brokers as any partition can, so more replicas would not help.
  */
 export function configurationReplicas(brokers: number): number {
   return brokers >= 5 ? 5 : Math.min(brokers, 3);

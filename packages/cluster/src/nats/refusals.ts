@@ -1,6 +1,6 @@
 /**
- * Reports once why other processes of the cluster refuse this process. The reason appears only in the log file of its
- * `nats-server`.
+ * Reports why other processes of the cluster refuse to connect with this process, without repeating the report. The reason is
+ * read from the log file of the local `nats-server`, because it appears nowhere else.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';

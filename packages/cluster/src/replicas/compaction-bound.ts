@@ -56,8 +56,8 @@ export class CompactionBound {
   }
 
   /**
-   * The lowest log position that any replica still needs. A replica that cannot write its read model holds back compaction, but
-   * only until some disk is full. From then on that read model is ignored, so that the cluster keeps working. It is later
+   * The lowest log position that any replica still needs. A replica that cannot write its read model keeps the log from being
+   * compacted, but only until some disk is full. That read model is then ignored, so that the cluster keeps working, and is later
    * replaced by a copy from another replica (ADR 49).
    */
   get #positionOfReplicas(): number {

@@ -1,6 +1,6 @@
 /**
- * The positions from which the other replicas of a partition still need its log, according to their heartbeats. A replica that has
- * been down for too long no longer counts, and begins with a snapshot.
+ * Tracks from which position each of the other replicas still needs a partition's log, according to their heartbeats. A replica
+ * that has been down for too long is ignored, and has to catch up from a snapshot when it returns.
  */
 import { ABSENT_REPLICA_MS } from '../limits.js';
 import type { PartitionHeartbeat } from '../roles/node-heartbeat.js';
@@ -15,7 +15,10 @@ interface Bound extends Condition {
 export class ReplicaCompactionBounds {
   #bounds = new Map<number, Bound>();
 
-  /** @param others the node IDs of the other replicas */
+  /**
+   * Creates the tracker of the log positions that the other replicas still need.
+   * @param others the node IDs of the other replicas
+   */
   constructor(
     others: readonly number[],
     nowMs: number,

@@ -91,7 +91,8 @@ export class LeaderFailureDetector {
 
   /**
    * Notes that this replica has lost the leadership, and raises its election timeout. The cause may be a slow command that
-   * delayed its heartbeats. The next leader will process the same command, and would be deposed too unless it is given more time.
+   * delayed this replica's heartbeats. The next leader has to process the same command, so this replica gives it more time, or
+   * else that leader would be deposed too.
    */
   deposed(nowMs: number): void {
     const { multiplier, maxFactor, durationMs } = ELECTION_BACKOFF;

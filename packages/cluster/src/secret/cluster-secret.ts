@@ -1,4 +1,7 @@
-/** Starts a rotation when a process is given a new cluster secret: by a setting at its start, or in the file of the secret. */
+/**
+ * Starts a rotation when a process gets a new cluster secret. The new secret comes either from a setting at startup, or from a
+ * change to the secret's file.
+ */
 import { readFile } from 'node:fs/promises';
 import { decodeText } from '@grevy/runtime/text-file';
 import type { Runtime } from '@grevy/protocol';
@@ -9,7 +12,7 @@ import { onlyPassword, routePassword, type RoutePasswords } from './route-passwo
 import type { RotatedServer, SecretRotation } from './secret-rotation.js';
 
 export class ClusterSecret {
-  /** The password of the newest secret. */
+  /** The password for NATS routes that is derived from the newest cluster secret. */
   #wanted: string;
   #newestSecret: string | undefined;
   #rotated: RotatedServer | undefined;

@@ -24,7 +24,7 @@ export class ReplicaThreads {
 
   constructor(private readonly options: ReplicaThreadsOptions) {}
 
-  /** See `BrokerCluster.openOnThreads`. */
+  /** Waits until the other brokers are reachable, and then opens this broker's replicas on worker threads. */
   async open(
     membership: Membership,
     partitionIds: readonly number[],
@@ -32,8 +32,8 @@ export class ReplicaThreads {
     cancelled: AbortSignal | undefined,
   ): Promise<readonly PartitionPort[]> {
     const { cluster, mayJoin, stopped } = this.options;
-    // The metadata is read only to wait until the other brokers are reachable. Opening the logs would wait for that too, but it
-    // creates a missing log, and only the replica can decide whether that is allowed.
+    // The metadata is read only in order to wait until the other brokers are reachable. Opening the logs would wait too, but
+    // would also create any missing log. Only the replica itself can decide whether that is allowed.
     await untilCancelled(Promise.all(partitionIds.map((id) => cluster.metadata(id))), cancelled);
     await mayJoin();
     stopped?.throwIfAborted();
@@ -42,7 +42,7 @@ export class ReplicaThreads {
     return partitions;
   }
 
-  /** See `BrokerCluster.partitionClosed`. */
+  /** Removes a closed partition from the heartbeats of all threads. */
   closed(partitionId: number): void {
     for (const heartbeats of this.#heartbeats) heartbeats.forget(partitionId);
   }

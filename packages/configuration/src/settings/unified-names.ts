@@ -51,7 +51,10 @@ export const UNIFIED_SECTIONS: Readonly<Record<string, string>> = {
   [`${STORAGE}.backup`]: `${BROKER}.data.backup`,
 };
 
-/** The unified names that map to a different setting on a standalone gateway. */
+/**
+ * Maps each broker setting to the gateway setting that replaces it on a standalone gateway. This applies when the setting is
+ * given by its unified `camunda.*` name.
+ */
 export const OF_STANDALONE_GATEWAY: Readonly<Record<string, Path>> = {
   [`${BROKER}.cluster.initialContactPoints`]: `${GATEWAY}.cluster.initialContactPoints`,
   [`${BROKER}.cluster.clusterName`]: `${GATEWAY}.cluster.clusterName`,

@@ -20,7 +20,7 @@ export function activeProfiles(settings: readonly GivenSetting[]): ReadonlySet<s
   const named = (name: string): readonly GivenSetting[] =>
     settings.filter(({ path }) => flatName(path).replace(/\d+$/, '') === flatName(name).replace(/\d+$/, ''));
   const lastOf = (name: string): readonly string[] => {
-    // A list may come item by item, as `…_0` and `…_1`.
+    // The items of a list may be given as separate settings, whose names end in `_0`, `_1` and so on.
     const byName = new Map(named(name).map((setting) => [flatName(setting.path), setting]));
     return [...byName.values()].flatMap(itemsOf);
   };

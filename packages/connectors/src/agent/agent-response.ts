@@ -46,8 +46,9 @@ export function answerFields({ answered, calls }: AgentStep, { data }: AgentJob)
 }
 
 /**
- * Returns `{ agent: response }`, or nothing if the element has the header `resultVariable` or `resultExpression`. This default
- * exists for the template of the agent sub-process, which sets neither header and reads `agent` in its output mapping.
+ * Returns the default output variables of an agent's job, `{ agent: response }`. There are none if the element has the header
+ * `resultVariable` or `resultExpression`. The element template of the agent sub-process needs this default: it sets neither
+ * header, and reads `agent` in its output mapping.
  */
 export function defaultOutput(response: JsonObject, { context: { headers } }: AgentJob): JsonObject {
   const hasHeader = ['resultVariable', 'resultExpression'].some(

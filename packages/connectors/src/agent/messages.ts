@@ -71,7 +71,10 @@ export const readMessage: Input<Message> = (value, path) => {
   return { ...readFields(value, path), ...(content && { text: content.map((part) => part.text).join('') }) };
 };
 
-/** Returns a message's text as the list of `content` parts that process expressions read (spec 34 §6.8). */
+/**
+ * Converts a message's text to a list of `content` parts, which is the form in which expressions in the process read it (spec 34
+ * §6.8).
+ */
 export function contentOf({ text }: Message): readonly JsonObject[] {
   return text === '' ? [] : [{ type: 'text', text }];
 }

@@ -1,4 +1,4 @@
-/** Reads contexts: named entries, the last of which may be the result instead. */
+/** Reads DMN contexts. A context is a list of named entries, optionally followed by an unnamed entry that is its result. */
 import type { XmlElement } from '@grevy/xml';
 import { Context } from '../logic/context.js';
 import { allRead } from './all-read.js';

@@ -1,7 +1,7 @@
 /**
- * Detects runaway loops in a chain, which is a command with all its follow-up commands (ADR 266). Each repeated step is charged
- * to the budget of its call hierarchy. Processes that start each other in a cycle share one budget, because each single instance
- * may be too short to exceed its own.
+ * Detects endless loops in a chain, which is a command with all its follow-up commands (ADR 266). Each repeated step is charged
+ * to a step budget of its call hierarchy. Processes that start each other in a cycle share one budget, because each single
+ * instance may be too short to exceed a budget of its own.
  */
 import {
   type AnyRecord,
@@ -89,8 +89,8 @@ export class ChainLoops {
   }
 
   /**
-   * Records that a process instance throws a message or signal which triggers these start events. This adds edges to the graph of
-   * which process starts which, in which cycles are detected.
+   * Records that a process instance throws a message or a signal that triggers these start events. This extends a graph of which
+   * process starts which other process. A cycle in that graph may be an endless loop.
    */
   starts(processInstanceKey: Key, subscriptions: readonly StartSubscription[], state: EngineState): void {
     const root = this.#roots.of(processInstanceKey, state);

@@ -109,7 +109,10 @@ export function incidentBeforeCompletion(state: EngineState, key: Key): Key | un
   return state.incidentOfElement(key) ?? state.incidentOfJob(instance.jobKey);
 }
 
-/** Whether the scope has an incident whose resolution computes the loop item and the input mappings again. */
+/**
+ * Whether the scope has an incident whose resolution evaluates the input mappings again, and also the input element of a
+ * multi-instance activity.
+ */
 export function repeatsActivation({
   processing: { state },
   key,

@@ -1,4 +1,4 @@
-/** End event: does what its event definition says, then its path ends (spec 10 §4, spec 11 §11.15). */
+/** Implements end events: the event definition is executed, and then the token's path ends (spec 10 §4, spec 11 §11.15). */
 import type { EndEvent } from '@grevy/bpmn';
 import type { ElementProcessor } from './element.js';
 import { throwCompensation } from './event-definitions/compensation.js';

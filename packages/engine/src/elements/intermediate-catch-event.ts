@@ -6,8 +6,8 @@ const waiting: ElementProcessor = { subscribes: 'onActivation', afterActivated: 
 const passing: ElementProcessor = { afterActivated: () => 'complete' };
 
 /**
- * Returns the processor of a catch event. A link event (spec 11 §11.13) and an event behind an event-based gateway complete
- * without waiting; for the latter, the gateway has already waited.
+ * Returns the processor of an intermediate catch event. A link event completes without waiting (spec 11 §11.13). So does an event
+ * behind an event-based gateway, because the gateway has already waited for it.
  */
 export function intermediateCatchEvent(element: IntermediateCatchEvent): ElementProcessor {
   return element.event.type === 'LINK' || isReachedOnlyByGateway(element) ? passing : waiting;

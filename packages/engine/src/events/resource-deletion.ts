@@ -22,8 +22,9 @@ export const resourceDeleted: Applier<'RESOURCE_DELETION'> = (
 };
 
 /**
- * Deletions are remembered so that a duplicate of one is recognized. This forgets those that all partitions have acknowledged.
- * Such a deletion is never sent again, and any duplicate of it has arrived before the current deletion (ADR 106).
+ * Resource deletions are remembered so that a duplicate command can be recognized. This function forgets the deletions that all
+ * partitions have acknowledged. They are never sent again, and any duplicate that was sent earlier has arrived before the current
+ * deletion (ADR 106).
  */
 function forgetSettled({ deletedResources }: EngineState, key: Key, oldestPendingKey: Key): void {
   const rows = [];

@@ -1,4 +1,4 @@
-/** USER_TASK events, and those of other value types that concern a change of a task (spec 31 §3). */
+/** Applies USER_TASK events, and the events of other value types that concern a change of a user task (spec 31 §3). */
 import {
   EMPTY_DOCUMENT,
   userTaskAttributes,

@@ -25,9 +25,9 @@ export function fitsIntoBatch(record: SizedRecord, maxBytes: number): boolean {
 }
 
 /**
- * A dummy record whose fields are all undefined, as an optimization for V8. Once V8 has seen this object, it no longer treats the
- * fields of records as purely numeric. It then stores keys and timestamps as references that records can share, instead of
- * allocating a copy of each number for each record and each read.
+ * A dummy record whose fields are all undefined, as an optimization. Once V8 has seen this object, it no longer treats any field
+ * of a record as purely numeric. It then stores keys and timestamps as shared references, instead of allocating a copy of the
+ * number for each record and each read.
  */
 const NO_RECORD: Readonly<Record<keyof AnyRecord, undefined>> = {
   position: undefined,

@@ -1,4 +1,4 @@
-/** Restricts the commands of a requester or a clerk to those that the task list sends (spec 32 §5, ADR 205). */
+/** Restricts users with the role `requester` or `clerk` to the commands that the task list sends (spec 32 §5, ADR 205). */
 import {
   type AllowedCommand,
   beyondTaskListReason,
@@ -84,15 +84,16 @@ export function completionRejection(
     return refuse('complete a task that is assigned to somebody else. Assign it to yourself first');
   if (task.assignee === '' && hasAssigningListeners(processing, task))
     return refuse('complete an unassigned task that has assigning listeners. Claim it first');
-  // `keptValues` marks masked values that the form submits unchanged. For such a completion the form check is skipped here,
-  // because `variablesOfCompletion` performs it for every sender.
+  // `keptValues` lists the masked values that the form submits unchanged. If there are any, the submission is not validated here,
+  // because `variablesOfCompletion` then validates it, whoever the sender is.
   if (keptValues !== EMPTY_DOCUMENT) return undefined;
   const form = formOfTask(processing.state, task);
   return submissionRejection(processing, form, task.elementInstanceKey, variables);
 }
 
 /**
- * Whether a listener could deny a claim of the task. Only then must the sender claim before completing, as the task list does.
+ * Whether the task has `assigning` listeners, which could deny a claim. Only then must the sender claim the task before
+ * completing it, as the task list does.
  */
 function hasAssigningListeners({ state }: Processing, { elementInstanceKey }: UserTaskValue): boolean {
   const element = state.modelElement(state.instanceOf(elementInstanceKey).value);

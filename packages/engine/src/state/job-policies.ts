@@ -35,7 +35,10 @@ export const jobQueue = object((field) => ({
    * polls have emptied it.
    */
   isRestricted: field.boolean(true),
-  /** The position up to which the existing jobs have been added to the queue, as the last JOB_QUEUE FILLED event gave it. */
+  /**
+   * The queue is filled with the existing jobs in steps. `lastDeadline` and `lastJobKey` are the cursor of that scan, taken from
+   * the last JOB_QUEUE FILLED event.
+   */
   lastDeadline: field.long(-1),
   lastJobKey: field.key(NO_KEY),
   isFilled: field.boolean(false),

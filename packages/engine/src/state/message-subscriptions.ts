@@ -1,4 +1,7 @@
-/** Subscriptions on the partition of their correlation key, where the messages are (spec 12 §12.3). */
+/**
+ * Stores the message subscriptions on the partition that their correlation key selects, which also receives the matching messages
+ * (spec 12 §12.3).
+ */
 import { isKey, partitionOfKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_1, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
@@ -145,7 +148,10 @@ export class MessageSubscriptions {
     }
   }
 
-  /** Yields the waiting subscriptions that may have been opened after they had ended (ended-subscriptions.ts). */
+  /**
+   * Yields the waiting subscriptions that may be obsolete, because a repeated or delayed command may have reopened them after
+   * they had ended (see ended-subscriptions.ts).
+   */
   *doubted(): Generator<MessageSubscription, void, undefined> {
     for (const key of this.ended.doubted((doubted) => this.table.get(doubted)?.correlating === false)) {
       const subscription = this.table.get(key);

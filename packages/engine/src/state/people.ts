@@ -32,8 +32,8 @@ export class People {
   }
 
   /**
-   * A key that changes whenever people are deleted or purged, so that a holder of a copy can tell that it is outdated. It is the
-   * key of the last deletion, or else of the first entry.
+   * A key that changes whenever people are deleted or purged. Anybody who keeps a copy of this table can compare the key to
+   * notice deletions. It is the key of the last deletion, or of the first entry if nothing was deleted.
    */
   get generationKey(): Key {
     return this.#summary.get(ONLY_ROW)?.generationKey ?? NO_KEY;

@@ -1,6 +1,7 @@
 /**
- * How the fields of each value type are indexed in the record format 8.3 (spec 04 §B7). Readers query by these types. The
- * table is complete and does not grow: the mappings of later formats follow from the descriptions of the values.
+ * Defines the Elasticsearch field types for each value type in the record format 8.3 (spec 04 §B7). The queries of other programs
+ * depend on these types. This table never grows, because the mappings of later formats are derived from the schemas of the record
+ * values.
  */
 import type { ValueType } from '@grevy/protocol';
 import type { IndexKind } from './index-fields.js';

@@ -76,8 +76,8 @@ export class OtlpEndpoint {
 }
 
 /**
- * Returns an HTTP agent that supports proxies and reloads certificates, which the libraries' default agent does not. It returns
- * undefined if the default is sufficient.
+ * Returns an HTTP agent that supports proxies and reloads certificates. The default agent of the OpenTelemetry libraries does
+ * neither. Returns undefined if the default agent is sufficient.
  */
 function agentFor(url: URL): Agent | undefined {
   const files = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map(
@@ -115,8 +115,8 @@ function messageIn(body: string): string {
 }
 
 /**
- * Forwards the libraries' warnings to the log. They report an unreadable certificate, or spans that the endpoint has dropped, in
- * no other way.
+ * Forwards the warnings of the OpenTelemetry libraries to the log. These warnings are the only sign of an unreadable certificate,
+ * or of spans that the endpoint has dropped.
  */
 function logWarningsOfLibraries(logger: ExporterLogger): void {
   const warn = (...parts: unknown[]) => logger.warn(parts.map(String).join(' '));

@@ -1,4 +1,4 @@
-/** `+ - * / **` and the unary minus, with a fast path for whole numbers that stay exact. */
+/** Implements `+ - * / **` and the unary minus. There is a fast path for whole numbers, as long as the result stays exact. */
 import type { ArithmeticNode, ArithmeticOperator, NegationNode } from '../ast.js';
 import { STEPS } from '../costs.js';
 import { chargeString, spend } from '../meter.js';

@@ -1,4 +1,4 @@
-/** The names that an expression reads from its context, and the functions that it expects there. */
+/** Finds the variables that an expression reads, and the functions that it calls but does not define. */
 import type { Arguments, CallNode, ChainNode, ContextNode, Node } from '../ast.js';
 
 interface Options {

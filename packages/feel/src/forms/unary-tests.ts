@@ -9,8 +9,8 @@ import { type FeelValue, isList } from '../values/value.js';
 import { formEqual } from './comparison.js';
 
 /**
- * Compiles the unary tests of a form. The tested input is null, so a condition that evaluates to null matches too. For example,
- * "hide if" `amount <= 100` hides a field until an amount is entered.
+ * Compiles a form's condition as unary tests, whose input is null. A condition that evaluates to null therefore matches, just
+ * like one that evaluates to true. For example, "hide if" `amount <= 100` hides a field until an amount is entered.
  */
 export function compileFormTests(tests: UnaryTests, compile: Compile): Evaluator {
   if (tests.kind === 'any') return () => true;

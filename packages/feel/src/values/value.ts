@@ -55,7 +55,10 @@ export abstract class FeelContext {
     return undefined;
   }
 
-  /** Returns the functions that can be called by this name although they are not entries. */
+  /**
+   * Returns the functions that an expression can call by this name in this context, although they are not among the context's
+   * entries.
+   */
   functions(_name: string): readonly FeelFunction[] {
     return [];
   }

@@ -75,7 +75,8 @@ export class TokenVerifier {
     let isUndecided = false;
     for (const issuerKeys of keySets) {
       let verdict = await this.#verdictOf(token, await issuerKeys.current());
-      // The issuer may have added a key, or replaced one without giving the new one another id.
+      // An unknown key or a wrong signature may mean that the cached keys are outdated: the issuer may have added a key, or
+      // replaced a key but kept its id.
       if (verdict === 'unknown key' || verdict === 'wrong signature') {
         verdict = await this.#verdictOf(token, await issuerKeys.refreshed());
       }

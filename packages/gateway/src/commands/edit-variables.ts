@@ -110,8 +110,8 @@ export function editsOf(
   services: CommandServices,
 ): readonly VariableEdit[] {
   const { settings } = services;
-  // Brokers before 1.7 do not support edits that compare without writing. Until all are upgraded, such an edit writes the
-  // expected value back.
+  // Brokers before 1.7 do not support edits that only compare a value. Until all brokers are upgraded, such an edit is sent as an
+  // ordinary edit that writes the expected value back.
   const mayCompare = hasLevel(services, FEATURE_LEVELS.GREVY_1_7);
   return edits.map(({ path, value, expected, scopeKey, comparesOnly }) => {
     const text = canonical(value, path);
@@ -140,8 +140,8 @@ function canonical(json: string | undefined, path: string): JsonText {
 }
 
 /**
- * Returns the caller's variable masks, which the engine needs to detect that a request overwrites a value that the caller cannot
- * see.
+ * Returns the caller's variable masks. The engine needs them to detect whether a request overwrites a value that is hidden from
+ * the caller.
  */
 export function masksOfSender(
   documents: readonly JsonDocument[],
@@ -157,8 +157,8 @@ function hasLevel({ bus }: CommandServices, level: number): boolean {
 }
 
 /**
- * Throws unless all brokers run 1.6 or later. The gateway must check this itself, because a dry run bypasses the log's feature
- * check, and a 1.5 leader could not decode it.
+ * Throws unless all brokers run 1.6 or later. Normally the feature level is checked when a command is written to the log, but a
+ * dry run is not written. The gateway must therefore check it, or a 1.5 leader would get a command that it cannot decode.
  */
 export function checkUpgraded(services: CommandServices): void {
   if (!hasLevel(services, FEATURE_LEVELS.GREVY_1_6))

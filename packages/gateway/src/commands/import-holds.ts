@@ -62,8 +62,8 @@ export const beginImport = administratorCommand(
         'BEGIN',
         `Expected at least the ${sourcePartitions} partitions of the source, but the server has ${statuses.length}`,
       );
-    // Partition 1 checks itself that it is empty. The other partitions begin the import without such a check, so they are checked
-    // here.
+    // An import requires empty partitions. Partition 1 verifies this on its own when the import begins. The other partitions do
+    // not, so they are checked here.
     const filled = statuses.find(
       ({ partitionId, hold, isEmpty }) => partitionId !== IMPORT_PARTITION_ID && hold === 'NONE' && !isEmpty,
     );

@@ -28,9 +28,9 @@ export class ConnectionHandover {
   ) {}
 
   /**
-   * Must be called for every new stream. If it returns a promise, keep the stream open and serve it only when the promise
-   * resolves. After a GOAWAY, `node:http2` stops reading as soon as no stream is open, and would miss the calls that are still in
-   * transit.
+   * Must be called for every new HTTP/2 stream. If it returns a promise, the caller must keep the stream open and serve it only
+   * when the promise resolves. The reason is that after a GOAWAY, `node:http2` stops reading as soon as no stream is open, and
+   * would miss the calls that are still in transit.
    */
   begun(stream: ServerHttp2Stream, headers: IncomingHttpHeaders): Promise<void> | undefined {
     const { session } = stream;

@@ -48,7 +48,10 @@ export class PlatformStream implements CallStream {
   /** Stops holding back the stream's data. Only set while the stream is paused. */
   #release: (() => void) | undefined;
 
-  /** @param headerBytes the size of the request's headers, as HTTP/2 counts it */
+  /**
+   * Wraps a stream of `node:http2`.
+   * @param headerBytes the size of the request's headers, as HTTP/2 counts it
+   */
   constructor(
     private readonly stream: ServerHttp2Stream,
     readonly connection: CallConnection,

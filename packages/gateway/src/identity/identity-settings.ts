@@ -63,6 +63,6 @@ export interface IdentityDataSettings {
   readonly peopleRetentionMs?: number | undefined;
   /** Whether notifications go to the address in a token even if the provider has not verified it. */
   readonly trustsUnverifiedEmail?: boolean | undefined;
-  /** Whether every address in a token counts as verified, also for signing in and for mapping rules. */
+  /** Whether every e-mail address in a token counts as verified, even for signing in and for mapping rules. */
   readonly ignoresEmailVerified?: boolean | undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * Tracks which partitions may have jobs for a set of polls that can get the same jobs (spec 01 §4.1).
- * Invariant: a partition's announcement of jobs is consumed before the activation is sent, so a new announcement that arrives
- * during the activation is not lost.
+ * Tracks which partitions may have jobs, for one group of polls that all ask for the same jobs (spec 01 §4.1).
+ * Invariant: a partition's "jobs available" notification is cleared before the activation is sent, so a new notification that
+ * arrives during the activation is not lost.
  */
 import { JobSupply } from './job-supply.js';
 

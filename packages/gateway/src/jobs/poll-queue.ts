@@ -1,8 +1,8 @@
 /**
- * Queues the open polls that ask for the same jobs (spec 01 §4.1). Each poll is either asking the partitions (a round) or
- * waiting. New jobs wake only the poll that has waited longest. Zeebe wakes all of them, which gives clients the same result with
+ * Queues the open long polls that ask for the same jobs (spec 01 §4.1). Each poll is either waiting, or asking the partitions for
+ * jobs (a round). New jobs wake only the poll that has waited longest. Zeebe wakes all polls, which has the same result but takes
  * many more commands.
- * Invariant: the end of a round wakes the next poll while a partition may have jobs, unless the partitions are overloaded.
+ * Invariant: when a round ends and a partition may still have jobs, the next poll is woken, unless the partitions are overloaded.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { activationExhausted, clientGone, shuttingDown } from '../errors.js';

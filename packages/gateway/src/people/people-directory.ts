@@ -69,14 +69,15 @@ export class PeopleDirectory {
   }
 
   /**
-   * Returns the strings that may be trusted as the user's e-mail address, best first, without checking their syntax. People may
-   * be able to choose their usernames, so a username counts as an address only if a task or the identity data mentions it.
+   * Returns the strings that may be trusted as the user's e-mail address, best first. Their syntax is not checked. The username
+   * itself is trusted only if a user task or the identity data mentions it, because people may be able to choose any address as
+   * their username.
    * @param isNamed whether a user task mentions the username
    */
   trustedAddressesOf(username: string, isNamed: boolean): readonly string[] {
     const user = this.#users.get(username);
-    // If users sign in with passwords, all of them are stored, and only stored users get mail. Otherwise a process variable could
-    // make the server send mail to a stranger.
+    // If users sign in with passwords, the server knows all of them, so an unknown username gets no mail. Without this rule, a
+    // process variable could make the server send mail to a stranger.
     if (user === undefined && this.isComplete) return [];
     const person = this.remembered.get(username);
     const { email = '', emailStatus = 'UNKNOWN' } = person === undefined ? {} : this.#asConfigured(person);
@@ -151,8 +152,8 @@ export class PeopleDirectory {
   }
 
   /**
-   * Applies `ignoresEmailVerified` to an entry. The stored entry keeps the provider's status, so that the setting can be turned
-   * off again.
+   * Applies the setting `ignoresEmailVerified` to a person's entry. The stored entry keeps the verification status that the
+   * identity provider reported, so that the setting can be turned off again.
    */
   #asConfigured(person: PersonValue): PersonValue {
     return this.settings.identityData?.ignoresEmailVerified === true

@@ -123,8 +123,8 @@ function nodesOf({ source, process }: Cancellation, steps: readonly SourceStep[]
 }
 
 /**
- * Orders element instances by the log position of their completion. Those that an earlier restart has carried over have no
- * position, and are ordered by descending key. That puts an activity before the sub-process that contains it, as if it had
+ * Orders element instances by the log position of their completion. Instances that were carried over from an earlier restart have
+ * no position, and are ordered by descending key. An activity then comes before the sub-process that contains it, as if it had
  * completed first.
  */
 function byCompletion(one: Node, other: Node): number {
@@ -132,8 +132,8 @@ function byCompletion(one: Node, other: Node): number {
 }
 
 /**
- * Returns the completed activities that were not compensated. An activity that is missing from the instance's last process
- * version is included, because a migration may have mapped its compensation boundary event to that version.
+ * Returns the completed activities that have not been compensated. They include activities that no longer exist in the instance's
+ * last process version, because a migration may have mapped their compensation boundary events to that version.
  */
 function uncompensated(nodes: readonly Node[]): readonly Node[] {
   const open = new Map<string, Node[]>();

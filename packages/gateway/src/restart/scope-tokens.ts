@@ -30,8 +30,9 @@ export class SourceRuns {
   }
 
   /**
-   * Returns the ID of an element at which the scope was still in motion when it was canceled, if there is one. Either a token was
-   * on its way to that element, or the element started or completed during the cancellation.
+   * Returns the ID of an element at which a token of the scope was moving, and not waiting, when the scope was canceled. Either
+   * the token was on its way to that element, or the element started or completed during the cancellation. Returns undefined if
+   * there is no such element.
    */
   movingElementIn({ key }: CanceledElement, isInterrupted: boolean): string | undefined {
     const { position } = this.source;
@@ -47,9 +48,9 @@ export class SourceRuns {
       for (const target of targetsOf(element).filter((each) => !isJoin(each))) {
         const runs = this.of(key, target.id);
         if (!isChoice) sent.set(target, (sent.get(target) ?? 0) + completed);
-        // After an exclusive or inclusive gateway, a token is in transit if the target's incoming flows were taken more often
-        // than the target was activated. Both are counted over the whole process instance, because the history does not count
-        // taken flows by scope.
+        // After an exclusive or inclusive gateway, a token is on its way to the next element if that element's incoming flows
+        // were taken more often than it was activated. Both numbers are counted over the whole process instance, because the
+        // history does not count taken flows by scope.
         const hasMissed = isChoice
           ? lastCompletion > (runs?.lastActivation ?? 0) &&
             this.#taken(target.incoming) > this.#activations(target.id)

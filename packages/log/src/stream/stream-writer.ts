@@ -206,8 +206,9 @@ export class StreamWriter implements LogWriter {
     if (settled.kind === 'stored') {
       oldest.isStored = true;
       this.#release();
-      // If only this resend has stored the append, its first attempt failed. The stream then rejected all later appends too,
-      // because it accepts entries only in order. So they can all be sent again without probing each.
+      // `isNew` means that the resend has stored the append, so its first attempt had failed. In that case the stream has
+      // rejected all later appends too, because it accepts entries only in order. They can therefore all be sent again without
+      // probing each one.
       return settled.isNew ? this.#flow() : true;
     }
     const { partitionId } = this.access;

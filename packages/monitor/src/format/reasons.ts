@@ -314,8 +314,8 @@ function calledIncident(
 }
 
 /**
- * Returns a sentence saying that an event, such as a boundary timer, happens only if the waiting element does not continue first.
- * Returns undefined if the element is itself that event.
+ * Returns a sentence saying that an event, such as a boundary timer, fires only if the waiting element has not ended by then.
+ * Returns undefined if the waiting element is that event itself.
  */
 function effectOf(
   { elementId, elementName, elementType, reason }: WaitState,
@@ -411,8 +411,8 @@ function job(
 }
 
 /**
- * Says how many workers are polling, or nothing if none is. The status covers only one gateway, so it cannot prove that there is
- * no worker.
+ * Returns a sentence about how many workers are polling. If none is, it returns no sentence: the status covers only one gateway,
+ * so workers may still be polling at other gateways.
  */
 function pollingText(status: JobType | undefined, now: number): readonly string[] {
   const count = status?.workers.filter((worker) => isThere(worker, now)).length ?? 0;

@@ -94,8 +94,8 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    // `recreateJobElementIds` is always sent, even if it is empty, because only then does the server's response list everything
-    // that it has found about the migration.
+    // `recreateJobElementIds` is sent even if it is empty. Without this field, the server treats the request as coming from an
+    // older client, and may leave out its findings about the migration.
     const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
     const found =
       result === ''

@@ -1,4 +1,4 @@
-/** Secondary content, which is folded under a line that names it. */
+/** A collapsible section for secondary content, which is hidden under a summary line. */
 import type { ComponentChildren } from 'preact';
 import { Icon } from './icon.js';
 

@@ -17,8 +17,8 @@ export function Menu({ label, children }: { label: string; children: ComponentCh
     for (const type of ['click', 'keyup']) addEventListener(type, closeIfOutside, listening);
     return () => listening.abort();
   }, [isOpen]);
-  // The menu button gets the focus first. If an item opens a dialog, the dialog later returns the focus to the element that had
-  // it, and the item no longer exists by then.
+  // Move the focus to the menu button first. If a menu item opens a dialog, the dialog later returns the focus to the element
+  // that had it before. That must not be the menu item, which no longer exists by then.
   const close = () => {
     opener.current?.focus();
     setOpen(false);

@@ -4,7 +4,7 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { useEffect, useState } from 'preact/hooks';
 
 export interface Loaded<Value> {
-  /** The previous value stays until the next one has arrived. */
+  /** The loaded value. During a reload, it keeps the previous value until the new one has arrived. */
   readonly value?: Value | undefined;
   readonly problem?: string;
 }

@@ -23,7 +23,8 @@ type Login = { readonly user: string } & (
 const TLS_OPTIONS: Readonly<Record<MailServer['tls'], SMTPTransportOptions>> = {
   implicit: { secure: true },
   required: { secure: false, requireTLS: true },
-  // This mode also accepts plaintext connections, so an unverified certificate is still an improvement (RFC 7435 §3).
+  // This mode also accepts plaintext connections. Encryption with an unverified certificate is still better than none (RFC 7435
+  // §3), so the certificate is not checked.
   opportunistic: { secure: false, tls: { rejectUnauthorized: false } },
 };
 

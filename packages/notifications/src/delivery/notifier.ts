@@ -141,8 +141,8 @@ export class Notifier {
     const metadata = controller.readMetadata();
     if (metadata !== undefined) return new Backlog(decodeState(metadata), this.#queue, controller);
     const { nowMs, position } = this.#reading;
-    // On first use, events from before the broker's start are treated as history. The current time would be too late a cut-off,
-    // because the partition may have processed new commands before this exporter opened.
+    // When notifications are first enabled, events from before the broker's start are not reported. The current time would be too
+    // late as a cut-off, because the partition may have processed new commands before this exporter opened.
     const beforeMs = nowMs - (runtime.now() - brokerStartedAt);
     const state = { history: { position, beforeMs }, watermark: { dueMs: beforeMs }, outbox: [] };
     const backlog = new Backlog(state, this.#queue, controller);
@@ -164,8 +164,8 @@ export class Notifier {
     };
     const { oldest } = this.#queue;
     if (oldest === undefined || !holdsLogTooLong(oldest)) return;
-    // If the read model is unavailable, assume that the notifications are still valid. Waiting for it is not an option, because
-    // these notifications are keeping the log from being compacted.
+    // If the read model is unavailable, assume that the notifications are still valid. The notifier cannot wait for the read
+    // model, because the log cannot be compacted while these notifications are queued.
     let canRead = true;
     const isCurrent = async (event: TaskEvent): Promise<boolean> => {
       try {
@@ -236,8 +236,8 @@ export class Notifier {
   }
 
   /**
-   * Postpones a message that could not be delivered yet. If it has been postponed for more than a day while other messages got
-   * through, it is dropped. If no other message got through, it is kept and the whole channel is treated as blocked.
+   * Postpones a message that could not be delivered. After more than a day, the message is dropped if other messages have been
+   * delivered in the meantime. If none has, the message is kept, and the whole channel counts as blocked.
    */
   #defer(entry: OutboxEntry<TaskEvent>, backlog: Backlog): void {
     const { report, runtime } = this.options;

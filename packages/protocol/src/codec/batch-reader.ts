@@ -46,8 +46,8 @@ export class BatchReader {
   /** The byte offset of each identifier, by number. */
   readonly #identifierOffsets = [0];
   /**
-   * The recently read keys. The array starts with undefined elements, because with only numbers V8 would allocate a key on every
-   * read.
+   * The recently read keys. The array is initially filled with `undefined`. If it held only numbers, V8 would store them unboxed,
+   * and would allocate a number object on every read.
    */
   readonly #recentKeys = NO_KEYS.slice();
 

@@ -1,4 +1,7 @@
-/** UTF-8 through the encoder and decoder that every JavaScript host has. They are pure functions of their input. */
+/**
+ * Encodes and decodes UTF-8 with `TextEncoder` and `TextDecoder`, which every JavaScript host has. Their results depend only on
+ * their input.
+ */
 
 declare class TextEncoder {
   encodeInto(source: string, destination: Uint8Array): { readonly read: number; readonly written: number };

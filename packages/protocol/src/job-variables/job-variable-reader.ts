@@ -11,8 +11,8 @@ import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
 
 /**
- * A JOB YIELD command that has not been processed yet. In the log, its variables may be references to earlier records. If a later
- * leader rejects the command, the rejection repeats those references, so the resolved variables are kept until the command is
+ * A JOB YIELD command that has not been processed yet. In the log, its variables may be references to earlier records, and a
+ * rejection of the command would repeat those references. The resolved variables are therefore kept until the command is
  * processed.
  */
 interface WaitingYield {
@@ -56,8 +56,8 @@ export class JobVariableReader {
       if (!job.variables.includes(REFERENCE) && !job.variables.includes(DEFINITION)) return job.variables;
       if (recordType === 'COMMAND_REJECTION') {
         const command = this.#yields.find((waiting) => waiting.position === sourceRecordPosition);
-        // The stored job variables may refer to values in earlier records. A rejection reuses the variables that were resolved
-        // for its command, because records between the two may have changed those values.
+        // In the log, job variables may be references to values in earlier records. Those values may have changed between a
+        // command and its rejection, so the rejection reuses the variables that were resolved for its command.
         return command?.variables ?? this.#wholeVariables(job, position, new RecentVariables());
       }
       const variables = this.#wholeVariables(job, position, this.#recent);

@@ -10,7 +10,9 @@ import { object } from '../schema/object.js';
 export const idempotencyKey = object((field) => ({
   /** The hash that identifies the start request within its tenant and process. It is opaque to the engine. */
   idempotencyHash: field.string(''),
-  /** A start with the same `idempotencyHash` is a repetition only if this hash is the same too. */
+  /**
+   * A hash of the start request. A start with the same `idempotencyHash` counts as a repetition only if this hash matches too.
+   */
   requestHash: field.string(''),
   tenantId: field.identifier(''),
   bpmnProcessId: field.identifier(''),

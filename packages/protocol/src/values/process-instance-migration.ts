@@ -142,8 +142,8 @@ export const tokenConflict = object((field) => ({
    */
   elementId: field.identifier(''),
   /**
-   * For a join that can never fire, the last element of the branch that will get no token. For two tokens that will never be
-   * joined, the element at which the second token is.
+   * For a join that can never fire: the last element of the branch that will get no token. For two tokens that will never be
+   * joined: the element that has the second token.
    */
   otherElementId: field.identifier(''),
   /**
@@ -160,7 +160,10 @@ export const tokenConflict = object((field) => ({
 }));
 export type TokenConflictValue = Infer<typeof tokenConflict>;
 
-/** A catch event of the new definition that the migration subscribes to, although its time has passed or its condition is true. */
+/**
+ * A catch event that fires right after the migration has subscribed to it, because its timer is already due or its condition is
+ * already true.
+ */
 export const immediateEvent = object((field) => ({
   elementId: field.identifier(''),
   isTimer: field.boolean(false),

@@ -90,7 +90,7 @@ export const scaleIntents = {
   COPY_START_EVENTS: command(5),
   START_EVENTS_COPIED: event(6),
   FINISH: command(7),
-  /** The new partitions take new process instances. */
+  /** From this event on, the new partitions accept new process instances. */
   SCALED_UP: event(8),
   /** Asks for the progress of the scale-up. The leader responds from its state, and writes nothing to the log. */
   QUERY: command(9),

@@ -85,8 +85,8 @@ export class ChangeFeed {
   }
 
   /**
-   * After records were lost, the log continues at a higher position. This returns the skipped range of positions if it contains
-   * the given position, and otherwise undefined.
+   * If records were lost, the log continues at a higher position, and so skips a range of positions. Returns the skipped range
+   * that contains `position`, or undefined if there is none.
    */
   skipOver(position: number, timestamp: number | null): FeedSkipRow | undefined {
     return this.database

@@ -46,8 +46,8 @@ export interface RemaskedInstances {
 }
 
 export function remaskedInstances(database: Database, names: MaskedNames, step: FeedStep): RemaskedInstances {
-  // Every deleted instance counts. Even if it had no masked value at the last export, it may have received one just before its
-  // deletion.
+  // Every deleted instance is treated as if its masked values had changed. Even if it had none at the last export, it may have
+  // received one just before its deletion.
   const deleted = step.deletions.flatMap(({ resourceType, resourceKey }) =>
     resourceType === 'PROCESS_INSTANCE' ? [resourceKey] : [],
   );

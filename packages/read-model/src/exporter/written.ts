@@ -3,7 +3,10 @@ import { BroadcastChannel } from 'node:worker_threads';
 import type { NewIncidents } from '../entities/incidents/new-incidents.js';
 import type { Change, Progress } from '../progress.js';
 
-/** Announces that there are changes up to this position, which will be written as soon as a reader waits for them. */
+/**
+ * A message that announces changes up to this log position which are not in the database yet. They are written as soon as a
+ * reader waits for them.
+ */
 export interface Announced {
   readonly kind: 'announced';
   readonly partitionId: number;
@@ -22,7 +25,10 @@ export interface Written {
   readonly incidents: NewIncidents;
 }
 
-/** A message to the writing threads that a reader is waiting until the read model contains the record at this position. */
+/**
+ * A message from a reader to the writing threads. It says that the reader is waiting for the read model to reach this log
+ * position.
+ */
 export interface Awaited {
   readonly partitionId: number;
   readonly position: number;

@@ -49,8 +49,9 @@ interface Instance {
 }
 
 /**
- * The texts that may have been written to variables anywhere in a call hierarchy, such as constants of the models. All instances
- * of the hierarchy share one list, because variables pass between callers and called instances in both directions.
+ * The texts that can reach variables in a call hierarchy without being copied from a masked value, such as the constants of the
+ * models. All instances of the hierarchy share these texts, because variables pass between callers and called instances in both
+ * directions.
  */
 interface Hierarchy extends ModelSources {
   readonly textsOfPeople: readonly string[];
@@ -76,8 +77,9 @@ const TERMINATED_CALLS = `SELECT i.key, e.definition AS callingModel FROM proces
   WHERE i.root = ?1 AND +i.state = ${TERMINATED}`;
 
 /**
- * Selects the names of the user who started a call hierarchy and of its task assignees. The assignees come from the audit log, so
- * they include those that a command has set, but not those that an expression has taken from a variable.
+ * Selects the usernames that occur in a call hierarchy: that of its starter, and those of its task assignees. The assignees are
+ * read from the audit log. So an assignee that a command has set is included, but one that an expression has taken from a
+ * variable is not.
  */
 const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE instance = ?1
   UNION SELECT assignee FROM tree CROSS JOIN auditLog ON instance = tree.key WHERE assignee IS NOT NULL`;
@@ -85,8 +87,8 @@ const PEOPLE = `${TREE} SELECT username AS name FROM instanceStarters WHERE inst
 /** Reads the masks for one query. It caches what it has read, so it must not outlive the query's snapshot. */
 export class InstanceMasks {
   readonly #values = remembering((key) => {
-    // `mask` is cached beside `built` only so that `estimatedBytes` counts its size. That function cannot see the private fields
-    // of `built`.
+    // The cache estimates the memory of its entries, but cannot see the private fields of `built`. So `mask`, from which `built`
+    // is made, is cached too, only in order to be measured.
     const mask = this.of(key, false);
     // The independent texts contain a masked value only by chance, and may be shown. If they are too large to read, the list is
     // empty, and every occurrence of a masked value is hidden.
@@ -112,8 +114,8 @@ export class InstanceMasks {
     for (let from = 0; from < items.length; from += INSTANCE_MASKS_PER_READ) {
       const batch = items.slice(from, from + INSTANCE_MASKS_PER_READ);
       const keys = [...new Set(batch.map(instanceOf))];
-      // Skip the prefetch if all items of the batch belong to one instance. An instance with many tasks fills many such batches,
-      // and prefetching would read all its variables again for each batch.
+      // Skip the prefetch if all items of the batch belong to one process instance. An instance with many tasks fills many
+      // batches, and each prefetch would read all its variables again.
       this.#plainValues = keys.length > 1 ? plainValuesOf(this.database, this.names, keys) : new Map();
       yield* batch;
     }
@@ -143,8 +145,8 @@ export class InstanceMasks {
     const chain = this.#withCallers(key);
     const top = chain.at(-1);
     if (top === undefined) return { values: [] };
-    // If the outermost known instance has a caller that is missing from the history, it is unknown which of the values from that
-    // caller were masked. So all initial variables of that instance are treated as masked.
+    // The outermost known instance may have a caller that is missing from the history. It is then unknown which of the values
+    // that the caller passed in were masked, so all initial variables of the instance are treated as masked.
     const passed = top.parent === null ? [] : top.written.filter(({ isInitial }) => isInitial === 1);
     const { own, sentences } = this.#withoutSentences(chain, passed);
     const masked = this.names.hidesAnyRepetitions ? [...own, ...passed, ...this.#thrownValues(top.root)] : [];

@@ -1,4 +1,4 @@
-/** An instance as it was right after a record. */
+/** Reads the state of a process instance as it was right after a given log record. */
 import type { InstanceAt } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';

@@ -1,6 +1,6 @@
 /**
- * Rebuilds the records of a process instance and of its called instances, as far as a test needs them to take the same path. They
- * are rebuilt from the read model, because the log is soon compacted. This also works for an instance that ended long ago.
+ * Rebuilds those log records of a process instance and its called instances that a test needs in order to take the same path. The
+ * source is the read model, because the log is soon compacted. So this also works for an instance that ended long ago.
  */
 import { inflateRawSync } from 'node:zlib';
 import {

@@ -1,4 +1,7 @@
-/** How many of the jobs that were created in a time have been completed, and how often they have failed. */
+/**
+ * Computes statistics of the jobs that were created in a given period: how many have been completed, and how often they have
+ * failed.
+ */
 import type { Access } from '@grevy/protocol';
 import { JOB_FIELDS } from '../entities/jobs/fields.js';
 import { JOB_STATES } from '../entities/jobs/row.js';

@@ -1,4 +1,7 @@
-/** Sorts the facts from the tables into the order in which they happened, and turns them into records. */
+/**
+ * Sorts the records that were rebuilt from the read model's tables into the order in which they happened, and gives them their
+ * final form.
+ */
 import {
   NO_KEY,
   VALUE_TYPES,

@@ -60,7 +60,7 @@ export function gapsOf(file: string, runtime: Runtime, requireSpace?: RequireSpa
       withProjection(file, partitionId, async (projection) => {
         const purpose = `filling the gap in the history of partition ${partitionId}`;
         // Check that the disk has enough free space. The database file's growth is estimated from the size of the engine's state.
-        // If that is too low, the further checks during the restore will notice.
+        // If the estimate is too low, later checks during the restore will notice the lack of space.
         const growthBytes = Math.max(0, (past.stateBytes ?? 0) - statSync(file).size);
         await requireSpace?.(growthBytes + RESTORING_STEP_SPACE_BYTES, purpose);
         // Announce that the history is incomplete before restoring begins, so that queries do not take a partly restored history

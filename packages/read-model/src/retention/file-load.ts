@@ -1,4 +1,4 @@
-/** Estimates how many free pages the current load will fill before the next round of the cleanup frees more. */
+/** Estimates how many free database pages the current load will fill before the next cleanup run frees more. */
 import { LOAD_WINDOW_MS, RECORDS_PER_KEPT_PAGE } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 

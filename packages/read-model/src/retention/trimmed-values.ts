@@ -1,7 +1,7 @@
 /**
- * Saves the values that masking still needs when retention removes old variable values of a running instance (ADR 149). Masking
- * hides repetitions of a masked value by comparing with that value. So a removed string or number is saved if it still occurs in
- * the remaining history. This is done for all variables, because any of them may be masked later.
+ * Saves the old variable values that masking still needs when retention removes them from a running instance (ADR 149). Masking
+ * finds copies of a masked value by comparing with that value. So a removed string or number is saved if it still occurs in the
+ * remaining history. This applies to all variables, because any of them may be masked later.
  */
 import { TABLE_RULES } from '../entities/table-rules.js';
 import { CALLED_INSTANCES } from '../entities/variables/removed-callers.js';
@@ -22,8 +22,8 @@ const IS_TRIMMED_FORMER = `(${IS_TRIMMED_VARIABLE} OR ${IS_OVERWRITTEN})`;
 const TRIMMED_VALUES = selectWrittenValues(IS_TRIMMED_VARIABLE, IS_TRIMMED_FORMER);
 
 /**
- * The queries for all rows of an instance that remain after a trim. They are derived from the tables' retention rules, and select
- * all columns, so that a new text column cannot be forgotten.
+ * The queries for all rows of an instance that remain after retention has removed its old history. They are derived from the
+ * tables' retention rules and select all columns, so a text column that is added later is covered automatically.
  */
 const REMAINING_ROWS = [
   `SELECT value FROM (${selectWrittenValues(`NOT ${IS_TRIMMED_VARIABLE}`, `NOT ${IS_TRIMMED_FORMER}`)})`,
@@ -52,7 +52,7 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
       const parts = scalarsIn(written.value).map((scalar) => repeated.commonStart(scalar));
       if (parts.every((part) => part === '')) continue;
       // Several old values may match the same text in the remaining history, as access tokens with a common prefix do. One of
-      // them is enough to mask that text, so only one is saved, and they do not pile up.
+      // these values is enough to mask that text, so only one is saved.
       const likeness = JSON.stringify({ ...written, value: keepScalars(written.value, () => false), parts });
       const rest = JSON.stringify({
         ...written,
@@ -66,8 +66,8 @@ export function repeatedTrimmedValues(tables: Tables, instance: number, beforeMs
 
 /**
  * Yields, in pages, the old variable values that retention is about to remove from an instance's history. It also yields the
- * values that were removed earlier but saved so that their copies can still be masked. The caller can then drop a saved value
- * that has no copy left.
+ * values that earlier runs have saved in order to mask their copies. The caller can then drop a saved value that has no copy
+ * left.
  */
 function* trimmedValues(
   { statements }: Tables,

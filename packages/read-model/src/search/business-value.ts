@@ -1,6 +1,6 @@
 /**
- * Conditions for the places where a process instance may have a business value (`ValueFilter`): its variables, its business id and
- * its tags.
+ * Builds the SQL conditions that search for a business value, such as an order number (`ValueFilter`). They check a process
+ * instance's variables, its business id and its tags.
  */
 import type { ValueFilter } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
@@ -43,8 +43,8 @@ const SEARCHED_VALUE = `CASE WHEN length(${INDEXED_VALUE}) < ${INDEXED_VALUE_LEN
   WHEN ${IS_READ} THEN ${WHOLE_VALUE} END`;
 
 /**
- * Returns conditions on the table `variables`, of which a matching variable meets at least one. They are returned separately, so
- * that each can be looked up as one range of an index.
+ * Returns alternative conditions on the table `variables`. A variable matches the filter if it meets at least one of them. They
+ * are not combined with OR, so that each can be looked up as one range of an index.
  */
 export function variablesWithValue(database: Database, filter: ValueFilter): readonly Condition[] {
   const { path, isDeep = false, comparison } = filter;
@@ -69,8 +69,8 @@ export function variablesWithValue(database: Database, filter: ValueFilter): rea
     const isNamed = { sql: `name = ${id}`, parameters: [] };
     const own = fields.length === 0 ? scalars(comparison) : [];
     const within = ['[', '{'].map((bracket) => inStructure(bracket, fields, comparison));
-    // For a negated comparison such as `$neq`, the conditions on the variable's whole value skip the check for masked values.
-    // That is safe, because nearly all rows match, and the filter `variables` reveals just as much.
+    // For a negated comparison such as `$neq`, the conditions on the variable's whole value do not exclude masked values. This
+    // reveals nothing new: nearly all rows match such a comparison, and the filter `variables` gives the same information.
     if (/^\$n/.test(comparison.operator) && comparison.timeZone === undefined)
       return [
         ...own.map((value) => join([isNamed, blocks, value], 'AND')),
@@ -185,9 +185,9 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
 }
 
 /**
- * Returns the ranges of the value index in which strings for times at, before or after these dates may lie. There is one range
- * per date separator (`-`, `.`, `/`), because `2024-12-31` sorts before `2024.01.01`.
- * For "before", the first range also covers all earlier years. For "after", the last range covers all later years.
+ * Returns the ranges of the value index that may contain date strings at, before or after the given dates. Strings sort by their
+ * separator (`2024-12-31` comes before `2024.01.01`), so `-`, `.` and `/` each get their own range. For "before", the first range
+ * also covers all earlier years. For "after", the last range covers all later years.
  */
 function dateRanges(dates: readonly WrittenTime[], operator: string): readonly Condition[] {
   const days = dates.flatMap(daysAround).sort();
@@ -216,9 +216,9 @@ function meets(match: ValueMatch): Condition {
 }
 
 /**
- * Returns a condition that calls the SQL function `hasValue`, and counts each call towards the search's limit on row reads.
- * Counting and calling are one expression, because SQLite would evaluate a separate counting condition first, even for rows that
- * need no call.
+ * Returns a condition that calls the SQL function `hasValue`. Each call counts towards the search's limit on row reads. The
+ * counting is part of the same SQL expression, because SQLite would evaluate a separate condition first, and so also count rows
+ * that need no call.
  */
 function hasValue(json: string, match: ValueMatch): Condition {
   return readingValue({

@@ -18,8 +18,9 @@ export interface RelatedComparison {
 }
 
 /**
- * Builds the conditions on related rows. All comparisons on one table must match the same related row. If all of them are
- * negative, no related row may have any of the values, which is also true if there is no related row.
+ * Builds the SQL conditions on related rows, such as an instance's incidents. Normally, one and the same related row must meet
+ * all comparisons on its table. If all comparisons are negative, such as `$neq`, the rule is instead that no related row has an
+ * excluded value. An entity without related rows meets that rule too.
  */
 export function relatedConditions(
   database: Database,
@@ -34,8 +35,8 @@ export function relatedConditions(
     return comparison === undefined ? [] : [{ ...each, comparison }];
   });
   if (excluded.length === group.length) {
-    // For a negated condition, every candidate result has to be read anyway. So do not force a lookup of the matching related
-    // rows first, which would only add work.
+    // With a negated condition, every candidate result has to be read anyway. Looking up the matching related rows first would
+    // only add work, so that plan is not forced.
     return excluded.map((each) =>
       not(relatedCondition(database, entity, each.to, [conditionOn(each)], { ...plan, isLookingUp: false })),
     );
@@ -100,9 +101,9 @@ export function paysToLookUp(
 ): boolean {
   if (areFew(database, table, condition, FEW_LOOKED_UP_ROWS)) return true;
   const { fewCount } = candidates;
-  // Each row that is looked up by an index may cost a disk read. Checking the candidates in order is cheaper per row, because
-  // their related rows lie close together. So the lookup is better only if it finds at most half as many rows as there are
-  // candidates.
+  // Looking up a related row by an index may cost a disk read for each row. Checking the candidate results in order costs less
+  // per row, because their related rows lie close together on disk. So the lookup is chosen only if it finds at most half as many
+  // rows as there are candidates.
   if (fewCount !== undefined) return areFew(database, table, condition, fewCount / 2);
   return isLookingUp || areFew(database, table, condition);
 }

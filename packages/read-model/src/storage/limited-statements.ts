@@ -6,8 +6,9 @@ import type { Database, SqlValue, Statement } from './sqlite.js';
 import { statementTooLarge } from './storage-failure.js';
 
 /**
- * Returns the wrapped connection.
- * @param countInput called with the length of each statement and long parameter, which SQLite keeps while the statement is cached
+ * Wraps a connection so that its statements can be interrupted and their results are limited in size.
+ * @param countInput is called with the length of each statement and of its long parameters, because SQLite keeps both in memory
+ * while the statement is cached
  */
 export function limitingStatements(database: Database, countInput: (length: number) => void): Database {
   const prepare = <Row>(sql: string): Statement<Row> => {

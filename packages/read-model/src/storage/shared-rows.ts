@@ -72,5 +72,5 @@ export interface PartitionRow {
   readonly deadlocksPosition: number;
 }
 
-/** SQL for the change id of the latest purge that any partition of the file has come to; 0 if there was none. */
+/** SQL for the change id of the latest cluster purge that any partition in the database file has applied; 0 if there was none. */
 export const LATEST_PURGE_ID = '(SELECT coalesce(max(purgeId), 0) FROM partitions)';

@@ -5,7 +5,10 @@ import type { SqlValue } from './sqlite.js';
 interface Branch<Value> {
   value: Value | undefined;
   branches: Map<SqlValue, Branch<Value>> | undefined;
-  /** The branch that was taken last. Most keys begin like the one before, and large numbers are slow to look up. */
+  /**
+   * These two fields cache the last lookup in `branches`. Most keys begin like the previous key, and a `Map` is slow to look up
+   * large numbers.
+   */
   lastColumn: SqlValue;
   lastBranch: Branch<Value> | undefined;
 }

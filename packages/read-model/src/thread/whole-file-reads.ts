@@ -62,8 +62,8 @@ export class WholeFileReads {
   }
 
   /**
-   * Runs a scrub.
-   * @returns false if the file was closed before the end, because its replica has moved or has replaced it
+   * Checks the whole database file for damage (a scrub).
+   * @returns false if the file was closed before the check ended, because the replica was moved or the file was replaced
    */
   async scrub(pace: Pace, progress?: ScrubProgress): Promise<boolean> {
     try {

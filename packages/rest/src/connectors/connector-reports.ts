@@ -42,7 +42,10 @@ export class ConnectorReports implements ConnectorReportStore {
   /** The reports by ID, the oldest first. */
   readonly #byId = new Map<string, KeptReport>();
 
-  /** @param nowMs monotonic time */
+  /**
+   * Creates an empty store.
+   * @param nowMs returns the monotonic time in ms
+   */
   constructor(private readonly nowMs: () => number) {}
 
   put(report: ConnectorReport): Promise<void> {
@@ -75,8 +78,8 @@ export class ConnectorReports implements ConnectorReportStore {
   }
 
   /**
-   * Evicts reports until their total size is within the limit. The reporter that uses the most loses its oldest report, so nobody
-   * can displace the reports of others.
+   * Evicts reports until their total size is within the limit. The oldest report of the reporter that uses the most space goes
+   * first, so that one reporter cannot displace the reports of others.
    */
   #evictBeyond(limit: number, sizeOf: (kept: KeptReport) => number): void {
     for (;;) {

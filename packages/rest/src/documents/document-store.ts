@@ -23,6 +23,7 @@ export class DocumentStore {
   readonly #usage: QuotaUsage;
 
   /**
+   * Creates a document store on top of an object storage.
    * @param defaultLifetimeMs the lifetime of documents without an expiry date; if it is undefined, they never expire
    * @param newDocumentId generates the ID of a document whose upload has none
    */

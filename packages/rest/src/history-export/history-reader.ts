@@ -40,7 +40,8 @@ export class HistoryReader {
       this.#search('process-instances', filter, [{ field, order }], page);
     const limit = EXPORTED_INSTANCES_PER_SEARCH;
     let page: PageRequest = { kind: 'offset', from: 0, limit };
-    // The export ends at the date that is newest when it begins, because a slow reader would never catch up with a busy server.
+    // The export stops at the newest date that existed when it began. Without that bound, a slow export from a busy server would
+    // never end.
     let newestDate: string | undefined;
     for (;;) {
       const { items, endCursor }: Page<ProcessInstance> = await search('ASC', page);

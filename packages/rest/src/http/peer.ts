@@ -26,9 +26,9 @@ export function isFromThisMachine(
   // Check the host name, because a page of another site can reach this machine under its own name (DNS rebinding).
   const hostName = hostNameOf(headers.host);
   if (hostName === undefined || !isOwnHostName(hostName, [])) return false;
-  // A request from the loopback address does not count as local if a proxy on this machine may have forwarded it without adding a
-  // header. That is likely for HTTP/1.0, which nginx uses by default, and if the server has a public address but no trusted
-  // proxies.
+  // A proxy on this machine may forward a request without adding a header, and the request then seems to come from the loopback
+  // address. Such a request does not count as local in two likely cases: it uses HTTP/1.0, as nginx does by default, or the
+  // server has a public address but no trusted proxies.
   if (httpVersion === '1.0' || (serverAddress !== undefined && proxies.isEmpty)) return false;
   return LOOPBACK.test(socket.remoteAddress ?? '') && !hasProxyHeader((name) => headers[name]);
 }

@@ -359,7 +359,10 @@ export class RestServer {
     );
   }
 
-  /** @throws Problem if the server does not serve this host name, or has stopped serving */
+  /**
+   * Checks that the server accepts the request's host name and is not shutting down.
+   * @throws Problem otherwise
+   */
   #checkReachable({ incoming, address }: BrowserRequest): void {
     const refusal = refusalOfHost(incoming.request.headers, address, this.settings);
     if (refusal !== undefined) throw refusal;
@@ -399,7 +402,10 @@ export class RestServer {
   }
 }
 
-/** @throws Problem if the caller's token does not grant the needed role */
+/**
+ * Checks that the caller's token grants the needed role.
+ * @throws Problem if it does not
+ */
 function checkRole({ claims }: SignIn, roles: RoleSettings | undefined, needed: Role): void {
   const refusal = refusalOfRole(claims, roles, needed);
   if (refusal !== undefined) throw forbidden(refusal);

@@ -1,4 +1,4 @@
-/** The files and texts of a `multipart/form-data` body whose bytes were received and counted before. */
+/** Parses a `multipart/form-data` body into its files and text fields. The body has already been received in full. */
 import { MAX_TEXT_LENGTH } from '@grevy/api';
 import { MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
 import { MAX_UPLOAD_PARTS } from '../limits.js';

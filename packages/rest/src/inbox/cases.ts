@@ -1,4 +1,7 @@
-/** Finds the case of a task, which distinguishes it from other tasks with the same name. */
+/**
+ * Finds the case name of a user task. That is the display name of its process instance, which distinguishes the task from others
+ * with the same name.
+ */
 import type { Filter, UserTask, RowOf } from '@grevy/api';
 import { keyInText } from '@grevy/api/search';
 import type { Cases, CasesQuery, EntityKind, Page, SortField } from '@grevy/read-model';
@@ -36,9 +39,9 @@ export async function withCases(
 }
 
 /**
- * Builds a filter for the user tasks that have every word of `text` in their own name, or in the name of their process or case.
- * If the text is the reference number of a process instance, the filter also matches the tasks of that instance and of the
- * instances that it has called.
+ * Builds a filter for user tasks. A task matches if every word of `text` occurs in the name of the task, of its process or of its
+ * process instance. If the text is the reference number of a process instance, the tasks of that instance and of its called
+ * instances match too.
  */
 export async function textFilter(
   text: string,

@@ -55,7 +55,10 @@ export function inputSchemaOf(
   );
 }
 
-/** Alternative bodies become one object with the properties of all. The operation checks their combination. */
+/**
+ * If a request body has alternative schemas (`oneOf`), merges them into one object schema with all their properties. The REST
+ * operation still checks whether the given properties may be combined.
+ */
 function merged(body: Structure, components: Components): Structure {
   const shape = resolved(body, components);
   if (shape.oneOf === undefined) return shape;

@@ -1,4 +1,7 @@
-/** Cluster variables: the same four calls for the global ones and for those of a tenant, and one search. */
+/**
+ * The REST operations for cluster variables. Global variables and those of a tenant have the same four operations, and share one
+ * search.
+ */
 import {
   clusterVariableResource,
   createClusterVariableRequest,

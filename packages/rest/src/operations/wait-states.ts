@@ -1,4 +1,4 @@
-/** The operations that explain why elements wait. */
+/** The REST operations that explain why elements wait. */
 import {
   elementWaitStateResource,
   int64,
@@ -15,7 +15,8 @@ import { searchResult } from '../search.js';
 import { READS_INSTANCES } from '../permissions.js';
 
 /**
- * The waiting reasons that the published API knows as wait states. The operations below `/grevy` also return the other reasons.
+ * The waiting reasons that count as wait states in Camunda's REST API. Grevy's own operations under `/grevy` also return the
+ * other reasons.
  */
 const WAIT_STATE_REASONS: ReadonlySet<WaitingReason['kind']> = new Set([
   'JOB',

@@ -1,6 +1,6 @@
 /**
- * Moves tokens for the monitor and `grevy move`. Neither lets the user choose a scope, so each token stays in its own instance of
- * a sub-process.
+ * Moves tokens for the monitor and for `grevy move`. Neither lets the user choose a target scope. So if a sub-process has several
+ * instances, each token stays in the one that it is in.
  */
 import { RejectionError } from '@grevy/gateway';
 import {
@@ -15,9 +15,9 @@ import type { Call } from '../call.js';
 const SEVERAL_RUNS = 'more than one active instance';
 
 /**
- * Sends a process instance modification. If the engine rejects it because a target's scope has several active instances, it is
- * sent again with each scope inferred from the moved token's source element. The first attempt does not infer scopes, because
- * that would keep a token from entering an existing sub-process instance.
+ * Sends a process instance modification. The engine rejects a move if the target's scope has several active instances. The
+ * modification is then sent again, with each scope inferred from the moved token's source element. Inferring scopes in the first
+ * attempt would keep a token from entering an existing sub-process instance.
  */
 export async function modifyInOwnRuns(
   call: Call,

@@ -15,8 +15,8 @@ export interface Begun extends SignInSecrets {
 export function cookiesToBegin(begun: Begun, request: BrowserRequest): string[] {
   const value = Buffer.from(JSON.stringify(begun)).toString('base64url');
   const cookies = [cookie(nameOf(begun.state), value, request)];
-  // Browsers send the oldest cookie first (RFC 6265, §5.4). Reverse the order, so that the oldest sign-ins are dropped when the
-  // cookies get too long.
+  // If the cookies of unfinished sign-ins get too long, the oldest ones are deleted. Browsers send the oldest cookie first (RFC
+  // 6265, §5.4), so the order is reversed.
   const others = [...(request.incoming.request.headers.cookie ?? '').matchAll(OWN_COOKIES)].reverse();
   let length = value.length;
   for (const [text, name = ''] of others) {

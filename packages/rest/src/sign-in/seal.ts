@@ -27,7 +27,8 @@ export function sessionIdOf(sealed: string): string {
  */
 export async function seal(id: string, content: object, secret: string, keyId?: string): Promise<string> {
   const { CompactEncrypt } = await jose();
-  // Tokens are already base64, so they are compressed to keep a second encoding from growing them by another third.
+  // The content may include tokens, which are already Base64. The JWE encodes them in Base64 again, which would make them another
+  // third larger, so the content is compressed first.
   const jwe = await new CompactEncrypt(deflateRawSync(JSON.stringify(content)))
     .setProtectedHeader({ ...ALGORITHMS, ...(keyId === undefined ? {} : { kid: keyId }) })
     .encrypt(keyOf(secret, id));

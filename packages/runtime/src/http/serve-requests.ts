@@ -18,8 +18,8 @@ export interface RequestLimits {
 }
 
 /**
- * Gives each request of the server to `serve`. The connection of a request for which there is no capacity is closed.
- * @param serve never rejects; until it resolves, the request counts even if its client has gone
+ * Passes each request of the server to `serve`. If there is no memory left for a request, its connection is closed.
+ * @param serve must never reject. Until it resolves, the request counts against the limits, even if its client has disconnected.
  */
 export function serveRequests(
   server: Server,

@@ -1,4 +1,4 @@
-/** The memory that the requests of all connections may hold together. */
+/** Limits the total memory that the requests of all connections may hold. */
 export class ByteBudget {
   #held = 0;
 

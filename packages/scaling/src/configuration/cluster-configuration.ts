@@ -95,8 +95,8 @@ export interface PendingChange {
   /** The replication factor that applies once the change is complete. */
   readonly replicationFactor: number;
   /**
-   * The partition count that an earlier cluster change had already announced before this change replaced it. These partitions
-   * must be created even if this change is cancelled.
+   * If this change has replaced an earlier one, the partition count that the earlier change had already announced. That many
+   * partitions must be created even if this change is cancelled.
    */
   readonly announcedPartitionCount?: number | undefined;
   readonly completed: readonly CompletedStep[];

@@ -1,4 +1,7 @@
-/** Executes the pending change on the leader of partition 1, and keeps the streams where the configuration says (ADR 165). */
+/**
+ * Executes the pending change of the cluster's configuration, and keeps the NATS streams on the brokers that the configuration
+ * assigns to them (ADR 165). It runs on the leader of partition 1.
+ */
 import type { Runtime, Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ChangeStep } from '../configuration/change-step.js';

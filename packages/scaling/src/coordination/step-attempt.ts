@@ -230,8 +230,8 @@ export class StepAttempt {
   }
 
   /**
-   * Finishes a move of the partition's streams that an earlier step began. This is skipped with an external NATS. It may have too
-   * few servers to complete that move, and its streams are not tied to particular brokers.
+   * Finishes a move of the partition's streams that an earlier step began. With an external NATS, this does nothing: such a NATS
+   * may have too few servers to complete the move, and its streams are not tied to particular brokers.
    */
   async #finishEarlierMove(partition: PartitionConfiguration): Promise<Next> {
     return this.actions.streams.isExternal === true ? undefined : this.finishMove(partition);
@@ -246,8 +246,8 @@ export class StepAttempt {
   }
 
   /**
-   * Runs an action after checking that this broker is still the coordinator. The check is needed because compare-and-set stops a
-   * deposed coordinator's writes, but not its actions.
+   * Runs an action after checking that this broker is still the coordinator. Compare-and-set keeps a deposed coordinator from
+   * writing the configuration, but only this check keeps it from acting on the cluster.
    */
   async #act(action: () => Promise<Progress>): Promise<Next> {
     if (!(await this.isCurrent())) return waiting('the newest version of the configuration');

@@ -70,7 +70,7 @@ interface PartitionBackup {
   /** The progress of the upload. The total grows with the log and the documents, whose sizes are not known in advance. */
   readonly uploaded: { doneBytes: number; totalBytes: number };
   report?: ReportProgress;
-  /** How far the read model had come when its point-in-time view was opened for the backup. */
+  /** The read model's progress at the time when its point-in-time view was opened for the backup. */
   progress?: Progress | undefined;
 }
 
@@ -129,8 +129,9 @@ export class BrokerBackup {
       case 'plan':
         break;
       case 'begin':
-        // The checkpoints are copied in the background, and a failure is ignored here. The step `copy-read-model` waits for the
-        // copies and reports the failure. Only that step can take long, because the coordinator repeats it until it is done.
+        // The checkpoints are copied in the background, and a failure is ignored here. The next step, `copy-read-model`, waits
+        // for the copies and reports any failure. The waiting belongs there, because the coordinator repeats only that step until
+        // it is done.
         (this.#copyingStates ??= this.#copyStates()).catch(() => undefined);
         break;
       case 'copy-read-model':
@@ -201,7 +202,8 @@ export class BrokerBackup {
       await this.#each(({ partition }) => rm(this.#copyOf(partition), { recursive: true, force: true }));
       await this.options.space.requireForBackup(this.#parts.map(({ partition }) => partition.partitionId));
       const copies = this.#parts.map((part) => this.#tracked(part, () => this.#copyState(part)));
-      // No copy may still be running when a failure removes the directories.
+      // Wait until all copy operations have ended before a failure is thrown, because the cleanup after a failure removes their
+      // directories.
       await Promise.allSettled(copies);
       await Promise.all(copies);
     } catch (error) {
@@ -286,8 +288,8 @@ export class BrokerBackup {
   async #copyPartition(part: PartitionBackup): Promise<void> {
     const { partition, manifest, image } = part;
     const directory = this.#copyOf(partition);
-    // The read model is uploaded first. Its point-in-time view has to save each page that changes, so it takes more disk space
-    // the longer it is open.
+    // The read model is uploaded first, so that its point-in-time view can be closed early. While the view is open, it keeps a
+    // copy of every database page that changes, and so takes more and more disk space.
     if (image !== undefined)
       await this.#upload(part, READ_MODEL_FILE, piecesOf(image)).finally(() => image.close());
     const snapshotFiles = await readdir(directory);
@@ -446,8 +448,8 @@ async function* inSlices(stream: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
 }
 
 /**
- * Returns the periods of history that the backup lacks. If the log has compacted records that the read model has not processed
- * yet, those records count as missing too.
+ * Returns the periods of history that the backup lacks. They include any records that were deleted from the log before the read
+ * model had processed them.
  */
 function missingInBackup(progress: Progress, firstPosition: number) {
   const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;

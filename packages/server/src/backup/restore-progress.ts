@@ -10,8 +10,8 @@ export interface RestoreProgress {
   readonly backupId: number;
   readonly partitionCount: number;
   /**
-   * Whether the restore was started with `--copy`. Whether the restored cluster is a copy is decided by the cluster
-   * configuration, not by this flag.
+   * Whether the restore was started with `--copy`. This only records the option; the cluster configuration decides whether the
+   * restored cluster acts as a copy.
    */
   readonly isCopy?: true;
   /**

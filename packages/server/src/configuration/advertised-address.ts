@@ -7,8 +7,9 @@ import { ALL_ADDRESSES } from './listen-hosts.js';
 type Listening = Pick<ServerOptions, 'host' | 'port' | 'cluster'>;
 
 /**
- * Returns the address that a broker advertises. Unless the settings name one, a single broker reports Zeebe's default, on which
- * nothing listens. In a cluster, each broker reports a real address, so that an operator can tell the brokers apart.
+ * Returns the address that a broker shows in the topology. Unless an address is configured, a single broker shows Zeebe's default
+ * address, although nothing listens there. In a cluster, each broker shows a real address, so that an operator can tell the
+ * brokers apart.
  */
 export function advertisedAddress(
   configuration: Configuration,
@@ -38,8 +39,8 @@ function addressInCluster(
 ): { readonly host: string; readonly port: number | undefined } | undefined {
   if (cluster === undefined) return undefined;
   const { existingNats, internalApi } = cluster.settings;
-  // With an external NATS, the internal port is closed, so the gRPC address is reported instead. That is not possible for gRPC
-  // port 0, whose real number is unknown until the gateway listens.
+  // With an external NATS, the broker's internal port is closed, so its gRPC address is reported instead. The exception is the
+  // gRPC port 0, which stands for any free port: its real number is unknown until the gateway listens.
   if (existingNats !== undefined) return port === 0 ? { ...internalApi, port: undefined } : { host, port };
   return {
     host:

@@ -82,8 +82,8 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
   const name = configuration.given(size)?.unified?.name;
   const hasOwnNats =
     configuration.value(size) > 1 && configuration.value(SETTINGS['grevy.nats.url']).length === 0;
-  // Contact points show that the operator really wants a cluster, so the broker is not rejected here. It later converts its data
-  // for the cluster, or reports why it cannot (ADR 163).
+  // If contact points are configured, the operator really wants a cluster, so the start is not refused here. The broker later
+  // converts its data for the cluster, or reports why it cannot (ADR 163).
   if (configuration.value(SETTINGS['zeebe.broker.cluster.initialContactPoints']).length > 0) return;
   if (name === undefined || !hasOwnNats || !hasData(path) || existsSync(join(path, 'nats'))) return;
   throw new ConfigurationError([
@@ -94,8 +94,8 @@ function checkEarlierSingleBroker(configuration: Configuration, path: string): v
 }
 
 /**
- * Throws if the data belongs to a cluster of another name. Stream names contain the cluster's name, so it would start empty under
- * a new one.
+ * Throws if the data directory belongs to a cluster with another name. The names of the NATS streams contain the cluster's name,
+ * so a renamed cluster would not find its streams and would start empty.
  */
 function checkEarlierClusterName(configuration: Configuration, path: string): void {
   const setting = SETTINGS['zeebe.broker.cluster.clusterName'];

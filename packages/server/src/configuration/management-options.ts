@@ -31,8 +31,8 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // The operations that change the cluster have no settings of their own: the settings of the endpoint `cluster` apply to them.
-    // They have separate endpoint IDs only because they are not enabled by default as `cluster` is.
+    // The operations that change the cluster use the settings of the endpoint `cluster`. They have their own endpoint IDs only
+    // because they are disabled by default, whereas `cluster` is enabled.
     const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
     // `health` is always exposed, because probes need it and it reveals nothing about processes.
@@ -42,7 +42,7 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
     // If the API needs no credentials, callers on this machine may change the cluster, because they could delete everything
     // through the API anyway.
     if (asked === CLUSTER_CHANGES_IDS.local && !requiresCredentials(configuration)) return true;
-    // A controlled clock implies its endpoint, so that users need not enable both.
+    // Enabling the controlled clock also enables its management endpoint, so that users need not enable both.
     return all || ALWAYS.has(asked) || (id === 'clock' && isClockControlled);
   };
 }

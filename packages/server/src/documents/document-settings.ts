@@ -13,7 +13,10 @@ export interface DocumentSettings extends DocumentLimits {
   /** The stores by their lower-case IDs. */
   readonly stores: Readonly<Record<string, DocumentStoreSettings>>;
   readonly defaultStoreId: string;
-  /** Whether a document without an expiry is deleted with the history of the last case that refers to it. */
+  /**
+   * Whether a document without an expiry date is deleted together with the history of the last process instance that refers to
+   * it.
+   */
   readonly deletesWithHistory?: boolean | undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Limits the rate of all warnings and errors of a server in one place, whichever part or thread writes them (ADR 127). A part
- * can therefore log a failure for each job, record, request or retry.
+ * Limits the rate of all warnings and errors of a server in one place, whichever component or thread writes them (ADR 127). A
+ * component can therefore log a failure for each job, record, request or retry without flooding the log.
  */
 import { type BrokerLogger, REFUSED_RECORD_PREFIX } from '@grevy/broker/broker-logger';
 import type { Logger } from '@grevy/gateway';

@@ -1,4 +1,4 @@
-/** Brokers, replicas, elections and changes of the cluster, as this broker sees them. */
+/** The metrics about the cluster's brokers, replicas, elections and configuration changes, as this broker sees them. */
 import type { Broker } from '@grevy/broker';
 import type { JoinedCluster, NodeHeartbeat, PartitionHeartbeat, StreamFollower } from '@grevy/cluster';
 import type { ClusterConfiguration } from '@grevy/scaling';

@@ -72,8 +72,8 @@ export class ServerTaskSource implements TaskSource {
     const task = await readModel.find('user-tasks', event.taskKey, access);
     if (task === undefined) return undefined;
     const { people, settings } = this.dependencies.gateway;
-    // While partition 1 is down, a chat message is sent with IDs instead of names, whereas an e-mail has to wait for its
-    // addresses.
+    // The directory of people is on partition 1. While that partition is down, a chat message is sent with IDs instead of names.
+    // An e-mail has to wait, because it needs the recipients' addresses.
     const directory = await (needsRecipients ? people.current() : people.ifAvailable());
     const actor = event.kind === 'overdue' ? undefined : event.actor;
     return {

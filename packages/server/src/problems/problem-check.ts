@@ -16,11 +16,14 @@ export interface ProblemSources {
   readonly clock: Pick<Runtime, 'now'>;
 }
 
-/** A problem without the texts that may quote variables. Those texts are read later, and masked for each reader. */
+/**
+ * A problem as a check has found it. It lacks the texts that may quote variables, such as error messages. Those are read later,
+ * and are masked for each reader.
+ */
 export interface Finding extends Omit<ListedProblem, 'kind' | 'processInstanceKey'> {
   /**
-   * Identifies the problem within its kind. Alerts store only its hash, and it is never sent, because it may contain a masked
-   * value.
+   * A string that identifies the problem within its kind. It may contain a masked value, so it is never sent, and alerts store
+   * only its hash.
    */
   readonly key: string;
   readonly reason?: ProblemReason;
@@ -72,8 +75,8 @@ export interface ProblemCheck {
    */
   readonly featureLevel?: number;
   /**
-   * Whether the check is still valid if the read model lags. That is so for incidents, which have really happened, but not for
-   * jobs and instances, which may have ended since.
+   * Whether the check's findings are still valid if the read model lags. An incident that it finds has really happened. A job or
+   * an instance that it finds, however, may have ended in the meantime.
    */
   readonly toleratesLag?: true;
   readonly needsNoReadModel?: true;

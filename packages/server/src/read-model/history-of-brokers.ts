@@ -1,4 +1,7 @@
-/** The missing history of all brokers, for the management endpoint of a broker or of a standalone gateway. */
+/**
+ * Collects from all brokers which periods are missing from their history. The management endpoint of a broker or of a standalone
+ * gateway reports the result.
+ */
 import type { BrokerRequests } from '@grevy/cluster';
 import type { HistoryControl, HistoryReport } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';

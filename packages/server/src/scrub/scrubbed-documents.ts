@@ -14,7 +14,8 @@ import { identityOnDisk } from './identity-on-disk.js';
 import { type ProgressPlace, type ScrubbedPart, StoredPasses } from './stored-passes.js';
 
 /**
- * A clock at which no document has expired. It keeps the scrubber from removing expired documents, which is the job of the sweep.
+ * A clock that always returns the time 0, at which no document has expired. It keeps the scrubber from removing expired
+ * documents, which a separate cleanup task does.
  */
 const STOPPED_CLOCK = { now: () => 0 };
 

@@ -14,7 +14,8 @@ export function secretFileOf(dataDirectory: string): string {
 }
 
 /**
- * Reads the secret, or creates it at the first start. A file that cannot be used stops no start: sessions then end with the process.
+ * Reads the session secret from its file, or creates it at the first start. If the file cannot be used, the server starts anyway,
+ * but its sessions end when the process ends.
  * @param file undefined for a server without a data directory
  */
 export async function openSecretFile(

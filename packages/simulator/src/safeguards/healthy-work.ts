@@ -1,7 +1,7 @@
 /**
- * Checks that a safeguard does not harm healthy work. The work may end later than without it, but with no additional incidents,
- * no jobs that run twice, no rejected starts except for a process that floods the server, and no worker that idles while a job is
- * available.
+ * Checks that a safeguard, such as a job policy, does not harm a healthy workload. With the safeguard, the work may take longer.
+ * But there must be no additional incidents, no jobs that run twice, and no worker that idles while a job is available. Starts
+ * may be rejected only for a process that floods the server.
  */
 import { seededRandom } from '@grevy/runtime';
 import { Dice } from '../explorer/dice.js';
@@ -40,8 +40,8 @@ export async function checkHealthyWork(safeguard: Safeguard, kind: WorkerKind, s
         `${guarded.harm[harm]} instead of ${plain.harm[harm]}`,
       );
   }
-  // Even without the safeguard, a worker can be idle while jobs wait in a busy worker's stream. So the run with the safeguard is
-  // allowed the same idle time in addition. A job policy gets no such allowance (ADR 28).
+  // Even without the safeguard, a worker can be idle while jobs wait in a busy worker's stream. So the idle time of the run
+  // without the safeguard is added to the limit, except if the safeguard is a job policy (ADR 28).
   if (guarded.longestIdleMs > MAX_IDLE_MS + (guarded.hasPolicy ? 0 : plain.longestIdleMs))
     throw new Violation('no worker is idle beside a job that it may take', `for ${guarded.longestIdleMs} ms`);
 }

@@ -1,4 +1,7 @@
-/** What must hold for every version of a cluster's configuration, and from each version to the next. */
+/**
+ * Defines the invariants of a cluster's configuration. Some must hold for every version, and others for the step from one version
+ * to the next.
+ */
 import { brokerOf, electableBrokers, partitionOf, type ClusterConfiguration } from '@grevy/scaling';
 
 /**

@@ -1,4 +1,4 @@
-/** What a simulation reports of a process. */
+/** Defines the findings that a simulation reports about a process. */
 import type { Step } from '../scenario/step.js';
 
 export type FindingKind =

@@ -51,8 +51,8 @@ export class SentVariables {
   ofJob({ type, elementId }: JobValue): string {
     if (type === USER_TASK_JOB_TYPE) return this.#result(this.contract?.userTasks.get(elementId), elementId);
     const payload = this.contract?.jobs.get(type)?.returns;
-    // If the contract declares the job's result, the element id is left out. Otherwise a job that is a listener of a user task
-    // would also get the values of that task's form.
+    // If the contract declares the job's result, no element id is passed. With the id, a listener job of a user task would also
+    // get the values of that task's form.
     return this.#result(payload, payload === undefined ? elementId : '');
   }
 

@@ -1,4 +1,4 @@
-/** A mistake in a model that is nevertheless valid for deployment. */
+/** Defines a mistake in a model that does not prevent the model's deployment. */
 import type { Place } from '../scope.js';
 
 export interface Mistake {
@@ -35,13 +35,13 @@ export interface Mistake {
   /** The IDs of the elements that lead to the mistake. */
   readonly path?: readonly string[];
   /**
-   * Whether the mistake is certain. Without a contract, most are only suspected, because workers and clients can write any
-   * variable and activate any element.
+   * Whether the mistake is certain. If the project has no contract that declares its variables, most mistakes are only suspected,
+   * because workers and clients can write any variable and activate any element.
    */
   readonly isCertain?: boolean;
   /**
-   * Whether a condition that the analysis does not understand may make the model correct. If so, the mistake is at most a
-   * warning.
+   * Whether the model may be correct after all, because of a FEEL condition that the analysis cannot interpret. If so, the
+   * mistake is at most a warning.
    */
   readonly isUnproven?: boolean | undefined;
 }

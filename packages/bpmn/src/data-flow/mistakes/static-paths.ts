@@ -12,8 +12,8 @@ const PATH = /^[\p{L}_][\p{L}\p{N}_]*(?:\.[\p{L}_][\p{L}\p{N}_]*|\[-?\d+\])+$/u;
 const DOTTED_CONSTANT =
   /^(?:www|com|org|io)\.|\.(?:com|org|io|de|local|internal|pdf|csv|json|xml|html|txt|md|docx|xlsx|png|jpg|zip)$/;
 /**
- * Matches event names such as `order.created`, which contain dots but are not variable paths. `TAKES_NAME` matches the targets
- * that expect such a name.
+ * Matches event names such as `order.created`, which contain dots but are not variable paths. `TAKES_NAME` matches the names of
+ * mapping targets that usually hold such a constant, for example `topic`.
  */
 const EVENT_NAME = /\.(?:\p{Ll}+ed|paid|sent)$/u;
 const TAKES_NAME =

@@ -16,8 +16,8 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
     const uses = all.filter((exchange) => exchange.section === section);
     for (const use of uses) if (use.isUndeclared) yield undeclared(use, noun, contract[section]);
     const used = new Set(uses.flatMap(({ name }) => name ?? []));
-    // An entry of the contract is certainly unused only if the models give all names of this kind (such as job types) literally.
-    // An expression could evaluate to the entry's name.
+    // A contract entry is certainly unused only if the models write all names of its kind, such as all job types, as literals. A
+    // name that is an expression could evaluate to the entry's name.
     const isCertain = uses.every(({ name }) => name !== undefined);
     const verb = section === 'processes' ? 'a none start event or a call of ' : '';
     for (const [name, { line }] of contract[section]) {
@@ -37,8 +37,8 @@ export function* contractGaps(flow: ContractFlow, exchanges: Exchanges): Generat
 }
 
 /**
- * Builds the finding for something that writes variables, such as a job type, but is not declared in the contract. The finding
- * counts as a certain mistake only if adding an entry to the contract would fix it.
+ * Builds the finding for a source of variables, such as a job type, that the contract does not declare. The finding counts as a
+ * certain mistake only if adding an entry to the contract would fix it.
  */
 function undeclared(
   { by, name, section }: Exchange,

@@ -1,4 +1,4 @@
-/** Which elements may have which execution listeners (spec 30 §5.1, spec 36 §5). */
+/** Validates which BPMN elements may have which execution listeners (spec 30 §5.1, spec 36 §5). */
 import type { XmlElement } from '@grevy/xml';
 import { childOf, extensionsOf, isZeebe } from '../../document/bpmn-document.js';
 import { FLOW_NODES, SUPPORTED_FLOW_ELEMENTS } from '../../document/element-kinds.js';

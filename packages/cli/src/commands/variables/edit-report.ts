@@ -116,7 +116,10 @@ function formatChange(change: CorrectedVariable, edits: readonly Edit[], isDryRu
   return `${lost} the ${noun} ${lostFields.join(', ')}${hasMoreLostFields ? ' and more' : ''}.`;
 }
 
-/** Formats the inputs of a group of steps that have equal inputs. Only the first step is shown, with the number of the others. */
+/**
+ * Formats the input variables of a group of element instances that all have the same inputs. Only the first instance is shown,
+ * followed by the number of the others.
+ */
 function formatSteps([step, ...others]: readonly CorrectedStep[]): readonly string[] {
   if (step === undefined) return [];
   const { elementId, elementInstanceKey, inputs, isIncomplete } = step;

@@ -1,6 +1,6 @@
 /**
- * Determines the tenant that owns each webhook path. The engine stores the owner, because the process definitions from which it
- * was derived can be deleted (ADR 160).
+ * Determines which tenant owns each webhook path. The owner is first derived from the process definitions. The engine then stores
+ * it, because those definitions can be deleted (ADR 160).
  */
 import { createHash } from 'node:crypto';
 import { GatewayError } from '@grevy/client';

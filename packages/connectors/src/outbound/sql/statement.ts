@@ -71,7 +71,7 @@ export class Statement {
       previous = token;
       const value = this.#valueFor(token, variables);
       if (value === undefined) {
-        // JDBC writes the operator `?` of JSON as `??`.
+        // In JDBC syntax, `??` stands for PostgreSQL's JSON operator `?`.
         piece += token === '??' ? '?' : token;
         if (/^\w+$/.test(token) && (words.size > 0 || /^copy$/i.test(token))) words.add(token.toUpperCase());
       } else {

@@ -13,11 +13,11 @@ import type { EngineState } from '../../state/engine-state.js';
 const INNER_INSTANCE = 'AD_HOC_SUB_PROCESS_INNER_INSTANCE';
 
 /**
- * Starts the compensation handlers of the activities that a throw event compensates. If the batch fills up, a follow-up command
- * starts the rest. One handler is then assigned to the event without being started, which keeps the event from completing too
- * early.
- * @param beforeKey set by the follow-up command, to skip subscriptions with a higher key, whose activities completed after the
- * throw
+ * Starts the compensation handlers of the activities that a throw event compensates. If the record batch fills up, a follow-up
+ * command starts the remaining handlers. One of them is already assigned to the throw event, so that the event does not complete
+ * in the meantime.
+ * @param beforeKey set by the follow-up command. Subscriptions with a higher key are skipped, because their activities completed
+ * after the throw.
  */
 export function startHandlers(thrower: ElementContext, beforeKey: Key = NO_KEY): void {
   const { processing } = thrower;

@@ -49,8 +49,9 @@ export function deferIfStopped(
 }
 
 /**
- * Returns the step budget of the element's loop if that budget is used up, which means that the element must be stopped. A
- * process element is never stopped as it activates, because its variables and the event that starts it are already stored.
+ * Returns the step budget of the element's loop if that budget is used up, which means that the element must be stopped. The
+ * activation of a process itself is never stopped, because the instance's variables and its starting event are already stored by
+ * then.
  */
 function usedUpBudgetOf({ chain, state }: Processing, element: ProcessInstanceValue): LoopBudget | undefined {
   const budget = chain.loops?.budgetOf(element.processInstanceKey, state);

@@ -9,8 +9,8 @@ export type Actor = Pick<UserTaskActorValue, 'username' | 'source'>;
 export const NO_ACTOR: Actor = { username: '', source: 'NONE' };
 
 /**
- * Returns the sender of the current command. A client application has no username, and no actor is recorded during a rolling
- * upgrade.
+ * Returns the sender of the current command as an actor. The username is empty if the sender is a client application. No actor is
+ * returned while the cluster is below the feature level that records actors.
  */
 export function senderOf({ command: { sender }, state }: Processing): Actor {
   if (sender === undefined || !state.featureLevel.has('HARDENING')) return NO_ACTOR;

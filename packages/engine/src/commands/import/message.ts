@@ -1,4 +1,7 @@
-/** IMPORT MESSAGE: a buffered message or a start lock, on the partition of its correlation key. Nothing is correlated. */
+/**
+ * IMPORT MESSAGE: imports a buffered message, or the correlation key lock of a message start event. The command goes to the
+ * partition of the correlation key, and correlates nothing.
+ */
 import { entriesOfItems, entryDifferences, entryName, NO_KEY, type MessageEntry } from '@grevy/protocol';
 import { checkMessage } from '../../import/validation/check-message.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -20,9 +23,9 @@ export const importMessage = contentHandler((processing, value, hash) => {
 });
 
 /**
- * Whether the entry equals the one that was already imported under its key, or undefined if none was. A buffered message is
- * compared by the hash that was stored under its key. A start lock has no such hash, because its key is that of its process
- * instance, so it is compared field by field with the lock in the state.
+ * Whether the entry equals the one that was already imported under the same key; undefined if there is no such entry. A buffered
+ * message is compared by its stored hash. The correlation key lock of a message start event has no stored hash, so it is compared
+ * field by field with the lock in the state.
  */
 function isSameAsImported(state: EngineState, entry: MessageEntry, hash: string): boolean | undefined {
   if (entry.type === 'BUFFERED_MESSAGE')

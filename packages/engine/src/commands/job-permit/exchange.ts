@@ -71,7 +71,7 @@ export function sendReport(
   }
 }
 
-/** Refunds the last activation of a job that reached no worker to the rate limits that counted it. */
+/** If an activated job has reached no worker, subtracts that activation from the rate limits that have counted it. */
 export function refundActivation(processing: Processing, jobKey: Key, job: JobValue): void {
   const { state, now } = processing;
   const activation = state.jobPolicies.recentActivations.take(jobKey);

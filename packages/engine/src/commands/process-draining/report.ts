@@ -1,7 +1,7 @@
 /**
- * PROCESS_DRAINING START and END: a partition reports that a deleted definition still has running instances there, or that the
- * last one has ended (spec 36 §8, ADR 119). A scheduled check writes END, so that it comes after the last instance's remaining
- * commands, which still need the model.
+ * Handles PROCESS_DRAINING START and END (spec 36 §8, ADR 119). With START, a partition reports that a deleted definition still
+ * has running instances there. With END, it reports that the last of them has ended. END is written by a scheduled check, so that
+ * it follows the last instance's remaining commands, which still need the model.
  */
 import { keyToText, NO_BYTES, NO_KEY, type ProcessDrainingValue, VALUE_TYPES } from '@grevy/protocol';
 import { otherPartitions } from '../../behaviours/partitions/command-distribution.js';

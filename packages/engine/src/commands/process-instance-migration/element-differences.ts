@@ -66,8 +66,8 @@ export function elementDifferences(
   const remedies = remediesAtStage(mapped, context, job);
   const isOwnJob = job?.jobKind === 'BPMN_ELEMENT' || job?.jobKind === 'AD_HOC_SUB_PROCESS';
   const inputs = inputDifferences(mapped, remedies[HOLDERS.INPUT]);
-  // The element's activation has failed. Only the input mappings that were evaluated before the failure can differ from the
-  // target process.
+  // The element's activation has failed. The only differences that matter are local variables that its input mappings have
+  // already created, but that the target process has no mapping for.
   if (instance.state === 'ELEMENT_ACTIVATING' && job === undefined) {
     return inputs
       .filter(
@@ -149,8 +149,8 @@ function storedOfElement(
 }
 
 /**
- * The properties that are not reported as kept when a migration converts a job-based user task to a native one, because the task
- * either loses them or gets them from the target (spec 31 §9).
+ * When a migration converts a job-based user task to a native one, the task either loses these properties or gets them from the
+ * target process (spec 31 §9). They are therefore never reported as keeping their old value.
  */
 const SETTLED_BY_CONVERSION: readonly KeptPropertyName[] = [
   'IMPLEMENTATION',

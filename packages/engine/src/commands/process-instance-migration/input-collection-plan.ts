@@ -1,4 +1,7 @@
-/** A multi-instance body keeps its input collection, whatever the expression of the target says (spec 30 §8.3). */
+/**
+ * Plans the migration of a multi-instance body's input collection. The body keeps its items, even if the target process has
+ * another expression for the collection (spec 30 §8.3).
+ */
 import { isSameExpression } from '@grevy/feel/syntax';
 import type { ValueOf } from '@grevy/protocol';
 import { evaluateInputCollection } from '../../behaviours/activities/loop-input.js';

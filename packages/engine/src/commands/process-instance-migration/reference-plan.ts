@@ -62,8 +62,9 @@ function triggeredEvent(
   const { instance, source } = mapped;
   const eventSubProcess = eventSubProcessesOf(source).find(({ startEvent }) => startEvent.id === eventId);
   if (eventSubProcess !== undefined) return startOfEventSubProcess(migration, mapped, eventSubProcess);
-  // A triggered but unhandled event can last only on a gateway with an incident, or on an activity that waits for a `canceling`
-  // listener. Anywhere else it means that another command is still being processed, so the migration is rejected.
+  // An event can stay triggered but unhandled in only two places: on a gateway with an incident, and on an activity that waits
+  // for a `canceling` listener. Anywhere else, such an event means that another command is still being processed, so the
+  // migration is rejected.
   const isRestingGateway =
     source.elementType === 'EVENT_BASED_GATEWAY' && instance.state === 'ELEMENT_COMPLETING';
   if (!isRestingGateway && !isTerminating(instance)) return CONCURRENT_COMMAND;
@@ -72,9 +73,9 @@ function triggeredEvent(
 }
 
 /**
- * Maps the pending trigger of an event sub-process to the target process. The trigger stays in the scope until the sub-process is
- * activated. If no instance of the sub-process is activating, it has either been terminated, or its activation command has not
- * been processed yet (see commands/process-instance/current-value.ts).
+ * Maps the pending trigger of an event sub-process to the target process. A trigger stays in its scope until the sub-process is
+ * activated. A trigger without an activating instance therefore means one of two things: the instance was terminated, or its
+ * activation command is still unprocessed (see commands/process-instance/current-value.ts).
  */
 function startOfEventSubProcess(
   migration: Migration,

@@ -1,4 +1,7 @@
-/** On request, an open native task gets the people, dates, priority and headers that the target has changed (spec 30 §8.8). */
+/**
+ * If a migration requests it, updates an open native user task with the assignee, candidates, dates, priority and headers that
+ * differ in the target process (spec 30 §8.8).
+ */
 import type { NativeUserTaskDefinition } from '@grevy/bpmn';
 import {
   MIGRATION_ACTION,

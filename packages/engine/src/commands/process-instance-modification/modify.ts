@@ -117,8 +117,8 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       return true;
     }
     const valueType = 'PROCESS_INSTANCE_MODIFICATION';
-    // The modification is applied later, in several batches, and each of them writes a MODIFIED event with its instructions. One
-    // more MODIFIED event is written now, because the audit log expects a command's outcome in the same batch as its processing.
+    // The modification is applied later, in several batches, each with its own MODIFIED event. An additional MODIFIED event is
+    // written now, because the audit log looks for a command's outcome only in the batch that processes the command.
     processing.event(valueType, 'MODIFIED', key, {
       ...value,
       activateInstructions: [],
@@ -222,9 +222,9 @@ export function applyModification(
 }
 
 /**
- * Finds an activation that must fail the modification, because the same modification has terminated its scope. Zeebe silently
- * drops every such activation. Grevy fails if the activation comes from a move instruction, or if dropping it leaves a scope
- * without any token, because that scope would never end.
+ * A modification may activate an element in a scope that the same modification terminates. Zeebe silently drops such an
+ * activation. Grevy fails the modification if the activation is part of a move, or if dropping it leaves a scope without any
+ * token, because that scope would never end. This returns such an activation, if there is one.
  */
 function findLostActivation(
   { state }: Processing,

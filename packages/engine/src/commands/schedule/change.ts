@@ -1,6 +1,6 @@
 /**
  * Processes SCHEDULE PAUSE and RESUME, which pause and resume timer start events (spec 12 §12.11.6). The engine checks no
- * permission: the command contains the process ID, so the gateway has already done that.
+ * permission. The gateway has already checked it, using the process ID in the command.
  */
 import type { ScheduleValue } from '@grevy/protocol';
 import { dueDateWithoutMissedRuns, isParked } from '../../behaviours/events/timer-cycles.js';

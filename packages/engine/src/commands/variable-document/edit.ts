@@ -79,8 +79,8 @@ export function editVariables(
   processing.expressionBudget.renew();
 
   const task = all.length === 0 ? undefined : taskToUpdate(processing, key);
-  // If the scope is a user task, removals are written before the task's update. That update completes the command's audit log
-  // entry, so later removals would be missing from the entry.
+  // If the scope is a user task, removed variables are written before the task is updated. The task's update closes the command's
+  // audit log entry, so any later removal would be missing from that entry.
   const isEarly = ({ isRemoved }: Write) => isRemoved && task !== undefined;
   // The variables that the request sets are written as one update, so that conditional events and task listeners see them
   // together.

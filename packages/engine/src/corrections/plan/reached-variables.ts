@@ -1,6 +1,7 @@
 /**
- * Finds the variables that a correction affects: those that it names, and the copies that mappings have computed from their
- * edited parts (spec 13 §9.7). This depends only on the model and the edited paths, never on the values, which may be masked.
+ * Finds the variables that a correction affects (spec 13 §9.7). These are the edited variables, and those that mappings have
+ * computed from the edited parts. The result depends only on the model and the edited paths, never on the values, which may be
+ * masked.
  */
 import type { Lookup } from '@grevy/feel';
 import type { JsonText } from '@grevy/protocol';

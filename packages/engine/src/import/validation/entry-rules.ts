@@ -189,8 +189,8 @@ const RULES: Rules = {
 
   EVENT_TRIGGER(hierarchy, { key, scopeKey, targetElementId }) {
     const { state, environment } = hierarchy;
-    // `claimKey` is not used, because it requires a unique key, and an event trigger may share its key with another entity. For
-    // example, the trigger that carries a called process's result has the key of that process instance.
+    // `claimKey` is not used here, because it requires a unique key, and an event trigger may share its key with another entity.
+    // For example, a called process returns its result in a trigger that has the key of the called instance.
     const violation = keyViolation(state, key, environment.partitionId);
     if (violation !== undefined) return hierarchy.findings.add('invalid-key', 'The event', key, violation);
     if (state.processStartTriggers.table.has(key) || !hierarchy.claimName('EVENT_TRIGGER', key, ''))

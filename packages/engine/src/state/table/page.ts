@@ -11,7 +11,10 @@ import type { SlotMap } from './slot-map.js';
 import type { SlotSet } from './slot-set.js';
 import type { Entity } from './table-codec.js';
 
-/** Changes are collected in one generation while the other one is frozen and written. */
+/**
+ * Selects one of the two sets of changes that a table keeps. One set collects new changes, while the other is frozen and written
+ * to a checkpoint.
+ */
 export type Generation = 0 | 1;
 
 /** Creates the maps and sets in which a table's page stores its entities by slot (an entity's place in the page). */
@@ -28,7 +31,10 @@ export class Page<S, V extends Entity> {
   readonly stored: SlotSet<S>;
   /** Two sets of changed slots. One collects new changes, while the other is frozen and written to the running checkpoint. */
   readonly dirty: readonly [SlotSet<S>, SlotSet<S>];
-  /** For each of the two sets in `dirty`, whether the page is already in the table's corresponding list of changed pages. */
+  /**
+   * The table keeps one list of changed pages for each of the two sets in `dirty`. These flags say whether this page is already
+   * in those lists.
+   */
   readonly listed: [boolean, boolean] = [false, false];
   /**
    * A checkpoint must contain the values as they were when it began. If a slot changes before the running checkpoint has encoded

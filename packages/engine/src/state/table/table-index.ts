@@ -4,9 +4,9 @@ import type { IndexPart } from './index-part.js';
 import type { Entity } from './table-codec.js';
 
 /**
- * A secondary index: a pure function of the entities of one table, kept up to date by the table itself on
- * every change, undo and load. It refers to entities by key. Checkpoints store it, so a change to what it
- * makes of an entity needs a new `INDEX_VERSION` (stored-indexes.ts).
+ * A secondary index, which refers to the entities of one table by key. Its content depends only on those entities, and the table
+ * updates it on every change, undo and load. Checkpoints store the index, so any change to how entities are indexed needs a new
+ * `INDEX_VERSION` (stored-indexes.ts).
  */
 export interface TableIndex<V extends Entity> {
   readonly parts: readonly IndexPart[];

@@ -33,7 +33,8 @@ export class ContractSource {
         const inner = [...path, String(key)];
         const isRepeated = source.#lines.has(keyOf(inner));
         source.#lines.set(keyOf(inner), lineCounter.linePos((isNode(start) && start.range?.[0]) || 0).line);
-        // YAML reads a `//` or `/*` comment, together with the word after it, as a name.
+        // YAML has no comments in the style of JavaScript. It would read such a comment as a part of the next property name, so
+        // this is reported.
         if (isScalar(start) && start.type === 'PLAIN' && /(?:^|\s)\/[/*]/.test(String(start.value)))
           source.report(inner, "is read as a name. A comment in YAML begins with '#'.");
         else if (isRepeated) source.report(inner, 'is given twice.');

@@ -98,8 +98,8 @@ function changeOf(
 }
 
 /**
- * Reports the possible effect of a release on a start timer, for the case that the currently deployed timer cannot be read. A
- * cron expression or a future date gives no finding, because it fires at the same times whenever it is deployed.
+ * Reports how a release may affect a start timer when the currently deployed timer cannot be read for comparison. A cron
+ * expression or a future date gives no finding, because it fires at the same times no matter when it is deployed.
  */
 function withoutState({ definition }: StartTimer, cause: string, runtime: FeelRuntime): Finding | undefined {
   const timer = evaluate(definition, runtime);

@@ -1,7 +1,7 @@
 /**
- * Derives which buffered messages count as received by the process to which an instance was migrated. Each process receives a
- * buffered message only once. At a migration, Grevy copies the marks of receipt to the new process, but does not export those
- * events (spec 30 §8.5). This reader therefore assumes that they were copied, and reports the assumption.
+ * Derives which buffered messages a process has received through the migration of an instance. A process receives each buffered
+ * message only once, and a migration copies the "received" marks from the old process to the new one. Those events are not
+ * exported (spec 30 §8.5), so this reader assumes the copy, and reports that assumption.
  */
 import { type Key, keyToText, partitionOfKey, type ValueOf } from '@grevy/protocol';
 import type { Finding } from '../../bundle/bundle-item.js';
@@ -57,9 +57,9 @@ export function migrateReceipts(state: FoldedState, sourceProcessId: string, rec
 }
 
 /**
- * Handles the migration of an instance that a message started and that holds a correlation key lock. Buffered start messages that
- * the old process has received are marked as received by the new process too. This covers the message start events of both
- * processes.
+ * Handles the migration of an instance that was started by a message and holds the lock on its correlation key. Every buffered
+ * start message that the old process has received is marked as received by the new process too. The message names come from the
+ * message start events of both processes.
  */
 export function migrateStartReceipts(
   state: FoldedState,

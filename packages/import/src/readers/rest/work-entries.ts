@@ -1,4 +1,7 @@
-/** The jobs, user tasks, incidents and variables of an element instance, from the items of their searches. */
+/**
+ * Builds the import entries for the jobs, user tasks, incidents and variables of an element instance, from the results of REST
+ * searches.
+ */
 import type { Incident, Job, UserTask, Variable } from '@grevy/api';
 import {
   canonicalJson,

@@ -7,7 +7,8 @@ export const BATCH_ITEM_RETENTION: TableRules<BatchItemTables> = {
     partition: 'partition',
     expired: 'operation IN (SELECT key FROM batchOperations WHERE endedMs < ?1)',
     deletedWith: {
-      // The items of a batch operation that deletes instances are kept, because they document that deletion.
+      // When an instance's history is deleted, its batch operation items are deleted too. The exception is the item of the
+      // operation that deletes the instance, because it documents that deletion.
       PROCESS_INSTANCE: `instance = ?1 AND state <> 'ACTIVE'
         AND (SELECT type FROM batchOperations WHERE key = operation) <> 'DELETE_PROCESS_INSTANCE'`,
     },

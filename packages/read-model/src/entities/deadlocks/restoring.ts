@@ -1,4 +1,4 @@
-/** Finds the deadlocks in a file that a release before 1.4 has written. */
+/** Finds the deadlocked process instances in a database file from a release before 1.4. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { SCOPES_PER_DEADLOCK_SCAN } from '../../limits.js';

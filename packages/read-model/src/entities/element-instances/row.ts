@@ -43,7 +43,7 @@ export const ELEMENT_INSTANCES_TABLE: TableDescription<ElementInstanceRow> = {
 
 export interface ElementCountRow {
   readonly element: number;
-  /** An index in `LIFE_STATES`, or `WITH_INCIDENT`. */
+  /** The state of the counted element instances: either an index into `LIFE_STATES`, or the constant `WITH_INCIDENT`. */
   readonly state: number;
   readonly n: number;
 }

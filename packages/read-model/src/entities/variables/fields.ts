@@ -71,9 +71,9 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
 };
 
 /**
- * The search field for the key of a variable's scope. To use an index, the condition first finds the scope's process instance.
- * A scope has no row if a modification gave it variables but never activated it. Its instance is then taken from its first
- * variable, whose key is the scope's key plus 1.
+ * The search field for the key of a variable's scope. To use an index, the condition first finds the scope's process instance in
+ * `elementInstances`. The scope is missing there if a modification gave it variables but never activated it. The process instance
+ * is then read from the scope's first variable, whose key is the scope's key plus 1.
  */
 const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),

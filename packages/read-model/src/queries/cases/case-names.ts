@@ -36,8 +36,8 @@ export function caseNamesOf(
 }
 
 /**
- * Joins all texts by which a search could find the row into one string. A variable's JSON text is used as it is, unless it has
- * escapes, because it then already contains the value literally.
+ * Joins all texts by which a search could find the row into one string. A variable's JSON text already contains its value
+ * literally, so it is decoded only if it has escapes.
  */
 export function everyTextOf(row: CaseRow): string {
   let text = `${row.taskName ?? ''} ${row.processName ?? ''} ${row.businessId ?? ''}`;

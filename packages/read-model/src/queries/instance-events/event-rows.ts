@@ -150,9 +150,9 @@ const MISSES = `SELECT ${EVENT_SOURCES.indexOf('miss')}, (SELECT max(position) F
   value ->> 'id', value ->> 'instance', value ->> 'publishedMs', 0 FROM json_each(?)`;
 
 /**
- * Returns SQL for an instance's latest events. They are normally ordered by log position, which stays correct if a clock was
- * changed. They are ordered by time if the history lacks the instance's beginning. An incident's resolution without a time then
- * gets the incident's creation time.
+ * Returns SQL for an instance's latest events. They are normally ordered by log position, which stays correct even if a clock was
+ * changed. If the history lacks the instance's beginning, they are ordered by time instead. In that order, an incident whose
+ * resolution time is unknown counts as resolved when it was created.
  */
 const latest = (
   hasMisses: boolean,

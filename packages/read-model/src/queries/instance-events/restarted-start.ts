@@ -11,7 +11,7 @@ import type { EventFacts } from './event-facts.js';
 
 type Restart = RestartLinkRow & Pick<InstanceRestartRow, 'since' | 'notice'>;
 
-/** Selects the restored elements that contain no other restored element. */
+/** Selects the innermost elements that a restart has activated, that is, without the scopes around them. */
 const TARGETS = `WITH restored AS MATERIALIZED (SELECT key, scope, element FROM elementInstances WHERE instance = ?1 AND since < ?2)
   SELECT m.elementId AS id, coalesce(nullif(trim(m.name), ''), m.elementId) AS name, element
   FROM restored r CROSS JOIN elements m ON m.id = element

@@ -1,4 +1,7 @@
-/** The instances that took longest and those that have been running longest, with the elements where their time went. */
+/**
+ * Finds the completed instances that took longest, and the running instances that are oldest. It also reports the elements in
+ * which they spent their time.
+ */
 import type { SlowestInstances, SlowInstance } from '@grevy/api';
 import { type Access, BPMN_ELEMENT_TYPES, type Key, keyToText } from '@grevy/protocol';
 import type { ElementRow } from '../../entities/process-definitions/row.js';

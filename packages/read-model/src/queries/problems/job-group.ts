@@ -1,4 +1,7 @@
-/** The SQL that the queries of problems with jobs share. Each has a subquery `j` with a row for each job type and element. */
+/**
+ * SQL fragments for the queries that find problems with jobs. Each of these queries has a subquery `j`, with one row for each
+ * combination of job type and element.
+ */
 import { IS_ABORTED_JOB, IS_COMPLETED_JOB } from '../../entities/jobs/row.js';
 import { IS_UNSUSPENDED_JOB, SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
 import type { Database } from '../../storage/sqlite.js';

@@ -1,4 +1,7 @@
-/** Counts the open jobs that have failed or timed out and will be retried, and describes the oldest and the newest of each element. */
+/**
+ * Counts the open jobs that have failed or timed out and will be retried. For each BPMN element, it also returns a sample of the
+ * oldest and the newest of these jobs.
+ */
 import { causeOf } from '@grevy/api/error-messages';
 import { causeIdOf } from '../../entities/incidents/cause.js';
 import { IS_RETRIED_JOB, JOB_STATES, JobPhase } from '../../entities/jobs/row.js';

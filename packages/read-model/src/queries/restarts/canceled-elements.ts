@@ -88,7 +88,10 @@ export const WAS_ACTIVATED = `(worker <> '' OR deadlineMs IS NOT NULL OR jobs.ke
 
 const WAS_ENDING = `value ->> 'phase' IN ('BEFORE_OUTPUTS', 'END_LISTENERS')`;
 
-/** Counts the jobs of each element by kind. It includes the listeners that had already run before an earlier restart. */
+/**
+ * SQL that counts the jobs of each element instance by job kind. If the process instance is itself a restart of an earlier one,
+ * the listeners that completed before that restart are counted too.
+ */
 const JOBS = `
   SELECT owner, kind, listenerEventType, sum(completed) AS completed, sum(open) AS open, sum(activated) AS activated FROM (
     SELECT elementInstance AS owner, kind, listenerEventType, ${IS_DONE} AS completed, NOT ${IS_DONE} AS open,

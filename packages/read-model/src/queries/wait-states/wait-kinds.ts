@@ -1,4 +1,7 @@
-/** The kinds of wait states that Camunda's contract has, each with its table and its details (spec 36 §8). */
+/**
+ * Defines the kinds of wait states in Camunda's REST API. Each kind has a database table and a function that reads its details
+ * (spec 36 §8).
+ */
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import type {
   ConditionalSubscriptionRow,
@@ -37,7 +40,10 @@ function waitKind<Columns>({ columns, details, ...kind }: WaitKindDescription<Co
   };
 }
 
-/** A job is a wait state unless it has an incident. The job of a user task is a wait state only during its backoff. */
+/**
+ * A job counts as a wait state unless it has an incident. The job of a job-based user task counts only during its retry backoff,
+ * because the user task itself is the wait state otherwise.
+ */
 const JOB = waitKind<Pick<JobRow, 'kind' | 'listenerEventType' | 'retries'> & { jobType: string }>({
   waitStateType: 'JOB',
   table: 'jobs',

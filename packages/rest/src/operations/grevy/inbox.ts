@@ -1,6 +1,6 @@
 /**
- * The operations that a task list needs beyond the published API: one search for a user's and their groups' tasks, the case of
- * each task, and the workload.
+ * The REST operations that a task list needs in addition to Camunda's API. They search the tasks of a user and of the user's
+ * groups in one request, name the process instance of each task, and count the workload.
  */
 import { inbox, inboxItem, inboxRequest, workload } from '@grevy/api';
 import type { Call } from '../../call.js';

@@ -1,4 +1,7 @@
-/** Migrations in which only the elements whose ids differ need an instruction. */
+/**
+ * Grevy's own REST operations for migrations. They map elements with equal ids automatically, so only the other elements need
+ * mapping instructions.
+ */
 import {
   automaticBatchMigration,
   automaticMigration,
@@ -42,8 +45,8 @@ export const MIGRATION_OPERATIONS = [
         fingerprint: body.fingerprint ?? '',
       });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
-      // Decide whether the response has a body. A client that does not send `recreateJobElementIds` may be of an older release.
-      // It expects the status 204, unless the migration has changed the definition of an awaited BPMN event.
+      // Decide whether the response has a body. A client that omits `recreateJobElementIds` may be of an older release. Such a
+      // client expects the status 204, except if the migration has changed the definition of an awaited BPMN event.
       const reported =
         body.recreateJobElementIds === undefined
           ? result.changedEvents

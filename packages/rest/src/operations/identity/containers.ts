@@ -1,4 +1,4 @@
-/** Groups, roles and tenants (spec 32 §3). */
+/** The REST operations for groups, roles and tenants (spec 32 §3). */
 import {
   createGroupRequest,
   createRoleRequest,

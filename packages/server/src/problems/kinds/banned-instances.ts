@@ -1,4 +1,6 @@
-/** Running instances that an error of the engine has stopped. They have no incident. */
+/**
+ * Finds banned process instances, which are running instances that an unexpected engine error has stopped. They have no incident.
+ */
 import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { searchOfKeys, summed } from '../summed-groups.js';

@@ -5,8 +5,9 @@ import { formatModel, type ModelElement, type ModelFlow, parseModel } from '../.
 export type Attributes = Readonly<Record<string, string | undefined>>;
 
 /**
- * The ID prefix of a "brake", which is a service task that is placed on every path that can run repeatedly. Each round of a loop
- * then waits for a job, so the engine always becomes idle. Edits never change a brake, and remove it only together with its path.
+ * The ID prefix of a "brake". A brake is a service task that the generator puts on every path that can run repeatedly. Each round
+ * of a loop then waits for a job, so the engine always becomes idle. Random edits never change a brake, and remove it only
+ * together with its path.
  */
 const BRAKE = 'again';
 

@@ -1,4 +1,7 @@
-/** Replaces a key of a request by one that is stale, foreign, of the wrong kind, or unknown. */
+/**
+ * Replaces a key in a request with a wrong one: a key that is outdated, belongs to another entity, has the wrong kind, or is
+ * unknown.
+ */
 import { KEY_KINDS, type KnownKey, PLACEHOLDER } from '../keys.js';
 import type { Request } from '../product.js';
 import { type Situation, UNKNOWN_KEY } from './situation.js';

@@ -1,4 +1,4 @@
-/** Everything that the replay of one call hierarchy reads. */
+/** Defines the recorded data from which one call hierarchy is replayed. */
 import type { AnyRecord, RecordOf } from '@grevy/protocol';
 import type { RecordedBatch } from './recorded-batches.js';
 import type { SourceFacts } from './source-facts.js';

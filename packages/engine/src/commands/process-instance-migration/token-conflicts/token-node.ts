@@ -7,12 +7,15 @@ export interface TokenNode extends GraphNode {
   readonly next: TokenNode[];
   readonly previous: TokenNode[];
   /**
-   * `later` and `earlier` are the node's successors and predecessors in the graph without cycles, in which each edge back to the
-   * start of a loop is replaced by edges to the loop's exits.
+   * `later` and `earlier` are the node's successors and predecessors in an acyclic version of the graph. In that version, an edge
+   * that leads back to the start of a loop is replaced by edges to the loop's exits.
    */
   readonly later: TokenNode[];
   readonly earlier: TokenNode[];
-  /** The nodes that can have a token at the same time as this node, not counting tokens from two triggers of one event. */
+  /**
+   * The nodes that can have a token at the same time as this node. Tokens that coexist only because one event was triggered twice
+   * do not count.
+   */
   readonly concurrent: Set<TokenNode>;
   /** The ids of the steps that run when a token reaches this node: the node's own element, or all steps inside that element. */
   readonly stepIds: string[];

@@ -96,7 +96,10 @@ export class Directory {
       .map((resourceId) => ({ allows, resourceId, property: '' }));
   }
 
-  /** Returns the authorization without the write permissions that its owner has only through the roles `requester` or `clerk`. */
+  /**
+   * Returns the authorization without the write permissions that are limited to the task list. These are the permissions that the
+   * owner has only through the role `requester` or `clerk`.
+   */
   #beyondTaskList(authorization: AuthorizationValue): AuthorizationValue {
     const { resourceId, resourcePropertyName: property, permissionTypes } = authorization;
     const owner = ownerOf(authorization);

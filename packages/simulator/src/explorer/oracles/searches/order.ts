@@ -1,4 +1,4 @@
-/** The order of a search's items (spec 20 §4). */
+/** Computes the expected order of a search's results (spec 20 §4). */
 import type { Json } from '../../product.js';
 import type { SearchRules } from './entity.js';
 import { fieldOf } from './filter.js';

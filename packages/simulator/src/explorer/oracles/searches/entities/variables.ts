@@ -1,4 +1,7 @@
-/** The expected variables, and the subsets that filters for process instances consider (docs/reference/search.md, "Values"). */
+/**
+ * Derives the expected variables from the log, and which of them a filter for process instances considers
+ * (docs/reference/search.md, "Values").
+ */
 import { type Key, keyToText, type RecordOf } from '@grevy/protocol';
 import type { Json } from '../../../product.js';
 import { meets } from '../comparison.js';
@@ -178,8 +181,8 @@ function wasTerminatedWithInstance(history: History, { state, end, value }: Scop
   // it.
   if (instance.state === 'ACTIVE') return false;
   if (end.position > termination.position) return true;
-  // The element was terminated before the instance began to terminate. Both still count as terminated together if the same
-  // command caused both. This happens when a modification removes the last token.
+  // The element was terminated before its process instance began to terminate. The two still count as terminated together if one
+  // command caused both terminations, as when a modification removes the last token.
   const hasGoneOn = scopesOf(history).some(
     ({ events: [start] }) => start.value.flowScopeKey === instance.key && start.position > end.position,
   );
