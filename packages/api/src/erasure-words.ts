@@ -31,8 +31,8 @@ export function formatRemains(preview: ErasurePreview, counted: Counted): readon
 }
 
 /**
- * Describes the instances that an erasure keeps although they have copies of the erased data, because a restart links them to an
- * erased case. A server before 1.7 does not report these instances.
+ * Describes the instances that are not erased although they have copies of the erased data. They have those copies because a
+ * restart links them to an erased instance. A server before 1.7 does not report them.
  */
 export function formatLinked({ linked = [] }: Partial<ErasurePreview>, counted: Counted): readonly string[] {
   if (linked.length === 0) return [];

@@ -15,7 +15,10 @@ export const MAX_PATTERN_LENGTH = 16_384;
 /** The maximum length of the text in a search box. */
 export const MAX_SEARCH_TEXT_LENGTH = 1_000;
 
-/** The maximum length of a path such as `customer.city`. Each dot may end the name of a variable, and so costs a lookup. */
+/**
+ * The maximum length of a variable path such as `customer.city`, and its maximum number of dots. A variable's name may itself
+ * contain dots, so each dot costs one more lookup.
+ */
 export const MAX_VARIABLE_PATH_LENGTH = 1_000;
 export const MAX_VARIABLE_PATH_DOTS = 32;
 
@@ -26,8 +29,8 @@ export const MAX_VARIABLE_PATH_DOTS = 32;
 export const MAX_LIST_ITEMS = 20_000;
 
 /**
- * The maximum items in all lists and maps of one request together, because the limits of nested lists multiply. A single `$in`
- * may use the whole amount.
+ * The maximum number of items in all lists and maps of one request together. A limit for each list is not enough, because lists
+ * can be nested. A single `$in` may use the whole amount.
  */
 export const MAX_REQUEST_ITEMS = 100_000;
 
@@ -66,8 +69,8 @@ export const DEFAULT_REQUESTS = 50;
 export const MAX_REQUEST_KEYS = 1_000;
 
 /**
- * The default number of messages and subscriptions that the message overview lists. It is small because each entry is compared
- * with the messages or subscriptions that almost match it.
+ * The default and maximum number of messages and subscriptions that the message overview lists. They are small because the server
+ * searches for almost matching counterparts of each entry.
  */
 export const DEFAULT_LISTED_MESSAGES = 50;
 export const MAX_LISTED_MESSAGES = 500;
@@ -78,7 +81,9 @@ export const MAX_DIRECTORY_IDS = 200;
 /** The maximum number of user tasks in one request that asks to whom the tasks can be reassigned. */
 export const MAX_REASSIGNED_TASKS = 1_000;
 
-/** The maximum number of characters of `taskContextDisplayName` that are used as the name of a case. */
+/**
+ * The maximum number of characters of the variable `taskContextDisplayName` that are used as a process instance's display name.
+ */
 export const MAX_CASE_NAME_LENGTH = 300;
 
 /**
@@ -87,24 +92,27 @@ export const MAX_CASE_NAME_LENGTH = 300;
  */
 export const MAX_COMPARED_PROCESS_IDS = 1_000;
 
-/** The maximum length of a value such as `orderId` that is used as the name of a case. */
+/** The maximum length of a variable's value, such as an order ID, that is shown as the name of a process instance. */
 export const MAX_IDENTIFIER_LENGTH = 60;
 
-/** The number of characters of an error message, without its stack frames, that determine its cause. */
+/**
+ * Incidents are grouped by cause. The cause is derived from at most this many characters of the error message, without its stack
+ * frames.
+ */
 export const MAX_CAUSE_LENGTH = 1_000;
 
 /** The maximum number of characters of an error message that lists and tables show. */
 export const MAX_SUMMARY_LENGTH = 400;
 
 /**
- * The number of JSON bytes that a client should put into one import request, and so into one part of a hierarchy. A larger entry
- * is sent in a request of its own.
+ * The number of JSON bytes that a client should put into one import request. A larger call hierarchy is split into parts of this
+ * size. A single larger entry is sent in a request of its own.
  */
 export const IMPORT_REQUEST_BYTES = 1024 * 1024;
 
 /**
- * The maximum number of resources, hierarchy parts or messages in one import request, and of root keys in one request for the
- * state.
+ * The maximum length of each list in a request of the import API. The lists hold resources, messages, parts of call hierarchies,
+ * history entries or keys.
  */
 export const MAX_IMPORT_ITEMS = 1_000;
 
@@ -123,7 +131,10 @@ export const DEFAULT_STEP_WAIT_MS = 10_000;
 /** The maximum number of elements, and of variables, that a wait for the next step may name. */
 export const MAX_NAMES_OF_STEP_WAIT = 100;
 
-/** The maximum number of names in the field `refresh` of a correction. */
+/**
+ * The maximum number of variable names in the field `refresh` of a request that corrects variables. That field lists the local
+ * copies to compute again.
+ */
 export const MAX_REFRESHED_COPIES = 200;
 
 /** The maximum number of time zones whose rules stay loaded for comparing dates. About 600 zone names exist. */

@@ -15,17 +15,26 @@ export const BPMN_LIMITS = {
   maxTimerYears: 50_000,
   /** The number of years that a cron timer looks ahead for its next execution. */
   maxCronYears: 100,
-  /** Longest cron expression. */
+  /** The maximum length of a cron expression. */
   maxCronLength: 1_000,
   /** The maximum length of a static (non-FEEL) text that is parsed as a number. */
   maxStaticNumberLength: 1_000,
   /** The maximum number of elements on a path that is followed in the search for loops without a wait state. */
   maxPathLength: 5_000,
-  /** The lookups that the straight-through loop check charges to a `ReadMeter` for each element that it visits. */
+  /**
+   * The cost of visiting one element in the search for loops without a wait state. It is charged to the deployment's work budget
+   * (`ReadMeter`) as this many lookups.
+   */
   lookupsPerVisit: 50,
-  /** The evaluation steps that a call of a built-in function or a decimal calculation charges to a `ReadMeter`. */
+  /**
+   * The extra evaluation steps that each built-in function call or decimal calculation costs while a model is checked for
+   * deployment.
+   */
   evaluationSurcharge: 100,
-  /** Each searched day of a cron expression costs one evaluation step per this many characters of the expression. */
+  /**
+   * The search for a cron expression's next run is charged to the evaluation budget. Each day that it examines costs one step for
+   * every this many characters of the expression.
+   */
   cronCharactersPerStep: 16,
   /** The most elements that the warning about an incomplete diagram names. Further elements are only counted. */
   maxNamedUndrawnElements: 5,
@@ -64,7 +73,7 @@ export const DATA_FLOW_LIMITS = {
   maxShapeDepth: 20,
   /** The longest name for which similar names are searched. */
   maxComparedNameLength: 64,
-  /** The maximum number of names under one key of the index that finds similarly spelled names. */
+  /** The index that finds misspelt names groups similar names under one key. This is the maximum size of such a group. */
   maxNamesPerKey: 8,
   /**
    * The most combinations of values that one search tries, to prove that a flow is never taken or that two conditions overlap.

@@ -50,8 +50,8 @@ export class PollSubscriptions {
   }
 
   /**
-   * Records the outcome of an offer. After repeated unused offers, a subscription gets offers only at intervals, because offers
-   * to a distant or busy gateway only delay appends.
+   * Records whether a gateway has used a job offer. After several unused offers in a row, the subscription gets no offers for a
+   * while, because waiting for each answer delays the append to the log.
    */
   answered(subscription: PollSubscription, isUsed: boolean, monotonicMs: number): void {
     const standing = this.#byType.get(subscription.jobType)?.get(subscription);

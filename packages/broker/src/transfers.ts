@@ -21,7 +21,10 @@ export class Transfers {
     return [...this.#running].map(({ progress }) => progress);
   }
 
-  /** Lists the transfer until `work` settles. A timer writes the log lines, so a transfer that is blocked is logged too. */
+  /**
+   * Runs `work`, and lists it among the running transfers until it settles. Progress is logged on a timer, so a blocked transfer
+   * is logged too.
+   */
   async track<Result>(
     subject: Pick<TransferProgress, 'partitionId' | 'kind'>,
     work: (report: ReportProgress) => Promise<Result>,

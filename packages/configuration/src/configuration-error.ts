@@ -3,7 +3,10 @@
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
 
-  /** @param problems one message for each problem, which says what is wrong and where */
+  /**
+   * Creates the error.
+   * @param problems one message for each problem, which says what is wrong and where
+   */
   constructor(readonly problems: readonly string[]) {
     super(
       problems.length === 1

@@ -9,8 +9,7 @@ export class MeteredCache<Value> {
 
   /**
    * Creates the meter for one shared cache.
-   * @param freeMisses how many distinct entries each budget may use without being charged. An ordinary model uses only a few
-   * entries, which are nearly always cached.
+   * @param freeMisses how many distinct cache entries may be used under one evaluation budget before further entries cost steps
    */
   constructor(
     private readonly maxEntries: number,

@@ -14,7 +14,10 @@ export interface FormField {
   readonly binding: readonly string[];
 }
 
-/** The field types of form-js 2, which the task list shows forms with, and the property by which each binds a variable. */
+/**
+ * The field types of form-js 2, the library with which the task list shows forms. Each type maps to the property that binds such
+ * a field to a variable.
+ */
 export const FORM_FIELD_TYPES: ReadonlyMap<string, 'key' | 'path' | undefined> = new Map([
   ...typesWith('key', 'textfield textarea number datetime expression filepicker'),
   ...typesWith('key', 'checkbox checklist radio select taglist'),

@@ -14,15 +14,16 @@ export interface Masks {
   /** The strings and numbers stored under the masked names, longest first. */
   readonly values: readonly string[];
   /**
-   * Whether a string that replaces no stored string may contain the placeholder "(hidden)" as literal text. This is for data from
+   * Whether a new string, which replaces no stored string, may contain "(hidden)" as ordinary text. This is meant for data from
    * programs, which may contain that text by chance.
    */
   readonly allowsOwnText: boolean;
 }
 
 /**
- * Replaces the placeholders in an edited variable with the stored values, or returns the reason why that is not safe.
- * @param masks the masks and the variable's name. If they are omitted, a placeholder may replace any part of a stored string.
+ * A user who edits a variable sees placeholders instead of its masked parts. This puts the stored values back in their place, or
+ * returns the reason why that is not safe.
+ * @param masks the masking rules and the variable's name. If omitted, a placeholder may stand for any part of a stored string.
  */
 export function withStoredValues(
   edited: string,

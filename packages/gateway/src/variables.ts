@@ -30,7 +30,8 @@ export function parseVariables(given: GivenVariables): JsonDocument {
 }
 
 /**
- * Parses variables that replace no stored values, and therefore must not contain the placeholder of a masked value.
+ * Parses variables that are new, so that there are no stored values for a masking placeholder to stand for. Such a placeholder is
+ * therefore rejected.
  * @throws GrpcError (INVALID_ARGUMENT)
  */
 export function parseNewVariables(
@@ -70,9 +71,9 @@ export function hasMaskedValues(variables: JsonDocument, access: Access, setting
 }
 
 /**
- * Returns the names of masked variables that must be sent to the engine with these variables. The engine needs them to restore
- * hidden text in a string that contains the "(hidden)" placeholder. The list is empty if every placeholder is the entire value of
- * a masked variable or field.
+ * Returns the masking rules (variable names) to send to the engine with these variables. The engine needs the rules if the
+ * placeholder "(hidden)" stands for part of a string, so that it can restore that part. If every placeholder is the entire value
+ * of a masked variable or field, the list is empty.
  */
 export function masksForEngine(
   documents: readonly JsonDocument[],

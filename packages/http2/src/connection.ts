@@ -173,14 +173,14 @@ export abstract class Connection<S extends Stream> implements StreamConnection {
   /** The id of the last stream that the peer has opened and this side has processed. */
   protected abstract get lastPeerStreamId(): number;
   protected settingsAcknowledged(): void {
-    // Only the server connection overrides this hook.
+    // This hook does nothing by default. Only the server's connection overrides it.
   }
   protected pinged(): void {
-    // Only the server connection overrides this hook.
+    // This hook does nothing by default. Only the server's connection overrides it.
   }
   /** Is called when the peer has reset an open stream, or has caused this side to reset it. */
   protected wasReset(): void {
-    // Only the server connection overrides this hook.
+    // This hook does nothing by default. Only the server's connection overrides it.
   }
 
   /** Removes a stream that has ended in both directions, or was reset. */

@@ -28,7 +28,10 @@ export class Outbox {
   #isFlushing = false;
   #isBlocked = false;
 
-  /** @param onSent is called when the last frame of a stream has been written */
+  /**
+   * Creates the outbox of a connection.
+   * @param onSent is called when the last frame of a stream has been written
+   */
   constructor(
     private readonly socket: Socket,
     private readonly onSent: (stream: Stream) => void,

@@ -47,8 +47,8 @@ export interface Authorization {
 }
 
 /**
- * Records that an owner was granted a ready role. The record allows nothing by itself; the owner also receives the role's
- * authorizations.
+ * Records that a user, group or other owner was granted a predefined ("ready") role. The record allows nothing by itself; the
+ * owner also receives the role's authorizations.
  */
 export interface RoleAssignment {
   readonly ownerType: OwnerType;

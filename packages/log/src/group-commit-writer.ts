@@ -131,7 +131,7 @@ export class GroupCommitWriter implements LogWriter {
   }
 
   async #drain(): Promise<void> {
-    // The first write is deferred, so that appends made in the same turn of the event loop share its sync.
+    // The first write is deferred, so that all appends of this turn of the event loop are synced to disk together.
     await Promise.resolve();
     const { commit, epoch, runtime } = this.#options;
     while (this.#waiting.length > 0 && !this.#isHeld) {

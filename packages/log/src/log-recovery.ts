@@ -176,8 +176,8 @@ async function refuseDamage(
 }
 
 /**
- * Batches are written in groups. Returns whether the file has, at or after `offset`, an intact batch whose group began with
- * `batchNumber` or a later batch.
+ * Returns whether the file shows that all batches before `batchNumber` were durable. Batches are written in groups, one group
+ * after another. So the proof is an intact batch at or after `offset` whose group began with `batchNumber` or later.
  */
 async function holdsGroupFrom(
   batchNumber: number,

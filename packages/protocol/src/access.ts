@@ -76,8 +76,8 @@ export function masksWith(names: readonly string[], byNameOnly: readonly string[
 }
 
 /**
- * Returns a pattern that matches the names of masked variables. Its only capture group is set if the variable is hidden by name
- * only, which means that copies of its value elsewhere stay visible.
+ * Returns a pattern that matches the names of masked variables. Some variables are masked "by name only": their value is not
+ * hidden where it also occurs elsewhere. The pattern's only capture group matches those names.
  */
 export function patternOfMaskedNames(masks: readonly string[]): RegExp {
   const isMarked = (entry: string) => entry.startsWith(BY_NAME_ONLY);

@@ -7,12 +7,14 @@ import { MAX_IDEMPOTENCY_KEY_LENGTH } from './limits.js';
 export const IDEMPOTENCY_HEADER = 'idempotency-key';
 
 /**
- * The gRPC trailer of the `Topology` response that says that the gateway supports idempotency keys. An older gateway ignores the
- * keys.
+ * The gRPC trailer with which a gateway announces that it supports idempotency keys. It is sent with the `Topology` response. An
+ * older gateway ignores the keys.
  */
 export const IDEMPOTENCY_TRAILER = 'grevy-idempotency-keys';
 
-/** The gRPC trailer that marks the response to a repeated start, whose idempotency key had already started this instance. */
+/**
+ * The gRPC trailer that tells a client that no new instance was created, because an earlier request had the same idempotency key.
+ */
 export const REPETITION_TRAILER = 'grevy-repeated-start';
 
 const PRINTABLE = /^[ -~]+$/;
@@ -48,7 +50,10 @@ export function acceptsIdempotencyKeys(topology: object): boolean {
   return 'acceptsIdempotencyKeys' in topology;
 }
 
-/** Marks the response to a repeated start. The mark is not enumerable, so the response still equals the original response. */
+/**
+ * Marks a response as the answer to a start request that has repeated an idempotency key. The mark is not enumerable, so the
+ * response still equals the original response.
+ */
 export function markRepetition<Response extends object>(response: Response): Response {
   return Object.defineProperty(response, 'isRepetition', { value: true });
 }

@@ -18,12 +18,11 @@ export const MAX_REJECTED_INSTRUCTIONS_LENGTH = 512;
 /** The minimum length of a masked string or number that is also hidden in other texts. Shorter values appear there by chance. */
 export const MIN_MASKED_VALUE_LENGTH = 3;
 
-/** Up to this length, a masked value is recognized in other texts only as a whole word. */
+/** A masked value of at most this length is hidden in other texts only where it is a whole word. */
 export const MAX_MASKED_WORD_LENGTH = 5;
 
 /**
- * A masked value that is longer than this is recognized by this many leading characters, because messages shorten the values that
- * they quote.
+ * A long masked value is recognized by this many leading characters, because error messages truncate the values that they quote.
  */
 export const MASKED_PREFIX_LENGTH = 16;
 
@@ -57,14 +56,15 @@ export const PLAIN_VALUES_RESULT_SHARE = 1 / 4;
 export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
 
 /**
- * The number of deployed files whose constants a query thread caches for masking, and the maximum size of one file's constants.
+ * Masking needs to know the constants in deployed models. These are the number of files whose constants a query thread caches,
+ * and the maximum size of one file's constants.
  */
 export const MAX_KEPT_MODEL_SOURCES = 64;
 export const MAX_KEPT_MODEL_BYTES = 256 * 1024;
 
 /**
- * A search for an exact text must not reveal a masked value. This is the number of matching rows for which it checks whether the
- * text is masked. Each check reads all variables of an instance.
+ * A search for an exact text must not reveal a masked value, so it checks whether the text is masked in the rows that match. This
+ * is the maximum number of rows that it checks. Each check reads all variables of a process instance.
  */
 export const MAX_CHECKED_EXACT_MATCHES = 50;
 
@@ -87,9 +87,9 @@ export const MAX_WRITES_FOR_POSITION = 20;
 export const ANNOUNCEMENT_PAUSE_MS = 50;
 
 /**
- * While records keep arriving and no reader waits, writing and announcing changes is postponed by up to this many
- * `ANNOUNCEMENT_PAUSE_MS`. A short-lived instance is then written only once, after it has ended. Nothing is postponed while at
- * most `FEW_ROWS` rows are unwritten.
+ * While records keep arriving and no query waits, the read model delays its writes by up to this many times
+ * `ANNOUNCEMENT_PAUSE_MS`. A short-lived instance is then written only once, after it has ended. There is no delay if at most
+ * `FEW_ROWS` rows are unwritten.
  */
 export const MAX_ANNOUNCEMENT_PAUSES = 10;
 export const FEW_ROWS = 50;
@@ -182,8 +182,8 @@ export const IMAGE_CHECK_PERIOD_MS = 100;
 export const IMAGE_LOCK_TIMEOUT_MS = 1_000;
 
 /**
- * An image is a consistent copy of the database file that is read while writing continues. This is the maximum number of
- * write-ahead log pages that it preserves or checkpoints while it blocks writers.
+ * The maximum number of write-ahead log pages that are processed for an image while writers are blocked. An image is a consistent
+ * copy of the database file, which is read while writing continues.
  */
 export const MAX_LOCKED_PAGES = 2 * MAX_LOG_PAGES;
 
@@ -198,7 +198,7 @@ export const RESTORING_STEP = { bytes: 2 * 1024 * 1024, rows: 2_000 } as const;
  */
 export const RESTORING_STEP_SPACE_BYTES = 32 * 1024 * 1024;
 
-/** The number of rows, and of index entries, that a scrub reads in one transaction. */
+/** The number of rows, and of index entries, that the background check for damage (the scrub) reads in one transaction. */
 export const SCRUBBED_ROWS_PER_STEP = 500;
 export const SCRUBBED_ENTRIES_PER_STEP = 4_000;
 
@@ -212,7 +212,7 @@ export const KEYS_PER_SCRUB_BUCKET = 8_192;
 /** The number of statements that a thread keeps prepared. Each takes a few tens of kilobytes. */
 export const MAX_KEPT_STATEMENTS = 200;
 
-/** The number of conditions on business values that a connection keeps compiled. */
+/** The number of compiled search conditions on business values, such as an order number, that a database connection caches. */
 export const MAX_KEPT_VALUE_MATCHES = 100;
 
 /**
@@ -371,8 +371,8 @@ export const STEPS_PER_PATTERN_CHARACTER = 50;
 export const MAX_QUICKLY_READ_ROWS = 100_000;
 
 /**
- * The number of rows that a search reads to find out which plan is faster: starting from the listed rows, or from the related
- * rows that the filter names, such as variables.
+ * A search can start from the table that it lists, or from related rows such as variables. It reads up to this many rows to find
+ * out which of the two plans is faster.
  */
 export const MAX_TRIED_ROWS = 5_000;
 
@@ -431,21 +431,24 @@ export const MAX_ROWS_COUNTED_BY_VARIABLE = 30_000;
 export const MAX_LISTED_OWNERS = 20_000;
 
 /**
- * If a filter names a variable that very many instances have, the search samples matching variables to choose which instances to
- * examine. This is the sample size for each instance that it needs.
+ * If a filter names a very common variable, the search takes a sample of the matching variables to choose which instances to
+ * examine. It samples this many variables for each instance that it needs.
  */
 export const SAMPLES_PER_OWNER = 20;
 
 /**
- * To explain why a message and a subscription did not correlate, this many of the newest counterparts with a similar correlation
- * key are checked for almost matching.
+ * When a message has not correlated, subscriptions with a similar correlation key are checked for a likely mistake, and vice
+ * versa. This is how many of the newest candidates are checked.
  */
 export const MAX_NEAR_MISS_CANDIDATES = 20;
 
 /** The maximum number of message start events that a message is compared with. */
 export const MAX_COMPARED_START_EVENTS = 1_000;
 
-/** The maximum number of near misses (counterparts that almost correlate) that are listed for one message or subscription. */
+/**
+ * The maximum number of almost matching subscriptions that are listed for an uncorrelated message, or of almost matching messages
+ * for a subscription.
+ */
 export const MAX_NEAR_MISSES = 3;
 
 /** The maximum number of keys that a change notification lists. With more keys, it is marked as incomplete. */
@@ -581,7 +584,10 @@ export const BUSY_PERIOD_MS = 5 * 60_000;
 /** The number of rows that the selection of a batch operation reads at a time. */
 export const SELECTED_ITEMS_PER_PAGE = 1_000;
 
-/** The number of process instances that one erasure may select, including called instances. A single case may exceed it. */
+/**
+ * The maximum number of process instances that one erasure may select, including called instances. A single root instance with
+ * its called instances may exceed it.
+ */
 export const MAX_ERASED_INSTANCES = 100_000;
 
 /** How long the deletion of a removed instance's documents is tried, for example while their store is down. */
@@ -594,7 +600,8 @@ export const RELEASED_REFERENCE_RETENTION_MS = 7 * 86_400_000;
 export const RELEASED_REFERENCE_GRACE_MS = { wallClock: 30 * 60_000, controlledClock: 10_000 } as const;
 
 /**
- * How long to wait for the read model to catch up, before a resource's history is selected or until a batch operation is visible.
+ * The timeout for waiting until the read model has caught up with the log. It applies before a resource's history is selected for
+ * deletion, and while waiting for a new or changed batch operation to appear.
  */
 export const SELECTION_WAIT_MS = 10_000;
 
@@ -621,7 +628,7 @@ export const COMPLETED_JOB_SAMPLE = 200;
  */
 export const FINISHED_JOB_SAMPLE = 20_000;
 
-/** The number of recent job timeouts from which the problem report takes the job types to examine. */
+/** The number of recent job timeouts that the problem report reads to find out which job types to examine. */
 export const JOB_TIMEOUT_SAMPLE = 1_000;
 
 /** Pause between two checks whether every partition shows a new or changed batch operation, in ms. */
@@ -682,8 +689,8 @@ export const MAX_MESSAGES_OF_ADDRESS = 100;
 export const MAX_SUBSCRIPTIONS_WITH_EVENTS = 200;
 
 /**
- * The number of a scope's last elements that are searched for the end event that gives the instance's outcome. It bounds the cost
- * of listing instances.
+ * An instance's outcome is the end event that it reached. To keep listing instances cheap, only this many of a scope's last
+ * element instances are searched for that event.
  */
 export const MAX_ELEMENTS_AFTER_OUTCOME = 1_000;
 
@@ -718,8 +725,8 @@ export const MAX_SUBMITTED_LENGTH = 250_000;
 export const SALVAGED_ROWS_PER_READ = 256;
 
 /**
- * The number of audit entries that one shard reads to count the changes in each group of related entries. A group that has
- * further entries is reported as incomplete.
+ * The maximum number of audit entries that one shard reads when it groups equal changes and counts them. A group with further
+ * entries is reported as incomplete.
  */
 export const MAX_GROUPED_CHANGES = 50_000;
 
@@ -768,8 +775,8 @@ export const EXPORTED_MODELS_PER_PAGE = 20;
 export const EXPORTED_CHARACTERS_PER_SNAPSHOT = 8_000_000;
 
 /**
- * The maximum length of an exported error message. A worker's failure messages are shorter, but the errors that it throws need
- * not be.
+ * The maximum length of an exported error message. The message of a failed job is always shorter, but that of a thrown BPMN error
+ * may be longer.
  */
 export const MAX_EXPORTED_MESSAGE_LENGTH = 32_768;
 
@@ -793,7 +800,7 @@ export const FAST_LOOP = {
   rounds: 200,
   withinMs: 100_000,
   idleMs: 10_000,
-  /** `maxCandidates` and `maxElementsPerRound` bound the rows that one check reads. */
+  /** `maxCandidates` and `maxElementsPerRound` limit how many rows one check for fast loops reads. */
   maxCandidates: 1_000,
   maxElementsPerRound: 50,
 } as const;

@@ -79,7 +79,8 @@ async function inspect(file: string, options: FileOptions) {
       // The log may no longer have the records that follow the exporter's position. That happens if a release before 1.6 ran with
       // the read model switched off, because it kept the old position while the log was compacted.
       const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
-      // A new file identity gives the exporter a new ID, so that it reads the log from the beginning.
+      // The exporter's ID is derived from the database file's identity. Resetting that identity therefore makes the exporter read
+      // the log from the beginning.
       if (isAheadOfFile || isBehindLog) forgetIdentity(database);
     }
     return { exporterId: exporterId(), schemaRevision: pragma(database, 'schema_version'), progress };

@@ -1,6 +1,7 @@
 /**
- * Plans and starts the erasure of finished cases (ADR 125). Nothing is changed before the whole selection is on the log. From then
- * on, the partitions and the sweep of documents finish the erasure without this gateway.
+ * Plans and starts the erasure of finished root instances and their called instances (ADR 125). Nothing is changed before the
+ * whole selection is on the log. From then on, the partitions and the periodic cleanup of documents finish the erasure without
+ * this gateway.
  */
 import type { ErasurePreview, ErasureResult } from '@grevy/api';
 import { authorize } from '@grevy/gateway';
@@ -25,8 +26,8 @@ export interface ErasurePlan {
   readonly preview: ErasurePreview;
   readonly items: readonly BatchOperationItem[];
   /**
-   * The documents of the cases. Shared documents are included, because the other cases that use them may be erased at the same
-   * time.
+   * The documents of the process instances to erase. Documents that other instances also use are included, because those
+   * instances may be erased at the same time.
    */
   readonly documents: readonly StoredDocument[];
 }
@@ -38,7 +39,7 @@ interface ErasureRequest {
 }
 
 /**
- * Selects everything that an erasure would delete.
+ * Selects everything that an erasure would delete. A case is a root process instance with its called instances.
  * @throws Problem (409) if more than `maxCases` cases match, GrpcError if the cases have documents and the caller may not delete
  * documents
  */

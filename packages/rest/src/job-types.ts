@@ -65,8 +65,8 @@ function workerOf({ worker, lastAskedMs, waitsUntilMs }: SeenWorker): JobType['w
 }
 
 /**
- * Returns the other job types that workers have polled for since this type was last polled, or none while this type is served.
- * One of them may be a typo for this type.
+ * Returns the other job types that workers have polled for since the last poll for this type. One of them may be a misspelling of
+ * this type. The list is empty while workers still take jobs of this type.
  */
 export function askedInsteadOf(
   { type, activated, oldestWaitingDate }: JobTypeStatus,

@@ -16,7 +16,8 @@ export async function connectWithChannelBinding(client: PostgresClient, unbound:
   const server = { hasProvedItself: false };
   const { connection } = client;
   const abort = (): void => void connection.stream.destroy(unbound);
-  // These listeners run before those of the driver, so no password is sent.
+  // Abort if the server asks for a plain or MD5 password. These listeners run before the PostgreSQL driver's own, so the driver
+  // never sends the password.
   connection.on('authenticationCleartextPassword', abort).on('authenticationMD5Password', abort);
   connection.on('authenticationSASL', ({ mechanisms }: { mechanisms: readonly string[] }) => {
     if (!mechanisms.includes('SCRAM-SHA-256-PLUS')) abort();

@@ -27,8 +27,8 @@ export function secretInEnvironment(
 }
 
 /**
- * Whether a failure to list a directory of secrets can be ignored. The listing only serves to check the letter case of a name,
- * which is unnecessary on Linux. There, a secret store may allow reading its files but not listing them.
+ * Whether a failure to list a directory of secrets can be ignored. That is so for a denied permission on Linux, where a secret
+ * store may allow reading files but not listing them. The listing only checks the letter case of a name, which Linux does anyway.
  */
 export function mayStayUnlisted(error: unknown): boolean {
   return process.platform === 'linux' && error instanceof Error && 'code' in error && error.code === 'EACCES';

@@ -390,8 +390,8 @@ export class CheckpointStore implements Checkpoints {
   }
 
   /**
-   * Reopens the environment to release its mapped pages. The writer thread shares the memory map, but has already closed it at
-   * the end of its checkpoint.
+   * Reopens the LMDB environment to release its memory-mapped pages. That works because the writer thread, which shares the
+   * memory map, has closed the environment after its last checkpoint.
    */
   #mapAnew(): void {
     this.#reopen();

@@ -44,7 +44,7 @@ export type OutputAt<E extends string> = IfTyped<
   Variables
 >;
 
-/** An error of a job, or only its code if the error needs no variables. */
+/** The BPMN error that a test throws for a job. The error code alone is enough if the error needs no variables. */
 export type ErrorOrCode<T extends string> = IfContract<
   JobTypes<T>['error'] | Exclude<JobTypes<T>['error'], { readonly variables: unknown }>['errorCode'],
   JobError<T> | JobTypes<T>['errorCode']

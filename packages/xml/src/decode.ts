@@ -19,7 +19,10 @@ export type Decoded =
  */
 declare class TextDecoder {
   constructor(label: string, options: { readonly fatal: true });
-  /** @throws TypeError if the bytes are malformed. */
+  /**
+   * Decodes the bytes.
+   * @throws TypeError if the bytes are malformed
+   */
   decode(bytes: Uint8Array): string;
 }
 

@@ -48,8 +48,8 @@ export interface RestartSource {
   readonly runs: readonly ElementRuns[];
   readonly flows: readonly { readonly elementId: string; readonly taken: number; readonly since: number }[];
   /**
-   * A JSON list of old variable values that the copied variables repeat. If one belongs to a masked variable, the read model
-   * needs it to mask the repetition in the new instance.
+   * A JSON list of earlier variable values that also occur inside the variables that the restart copies. If such a value came
+   * from a masked variable, the read model needs it to keep hiding it in the new instance.
    */
   readonly repeatedValues: string;
   /** Further facts about the source instance. They are missing if a broker of 1.6 has read it. */
@@ -62,8 +62,8 @@ export interface SourceDetails {
   /** The log position of the instance's last migration. It is 0 if there was none, and null if the audit log does not have it. */
   readonly migratedAt: number | null;
   /**
-   * A log position. For elements that were activated before it, the progress is unknown, because a restart by a release before
-   * 1.7 restored them without recording their progress.
+   * The progress of elements that were activated before this log position is unknown. A release before 1.7 restored them in a
+   * restart, and did not record their progress.
    */
   readonly unknownProgressBefore: number;
   /** The names of the variables that were written during a suspension that lasted until the cancellation; null if unknown. */
@@ -107,7 +107,7 @@ export interface SourceStep {
   readonly completedAt: number | null;
 }
 
-/** The relevant changes on all partitions since the source instance ended. */
+/** What has happened on all partitions since the instance that is to be restarted has ended, as far as it affects the restart. */
 export interface SinceCancellation {
   /**
    * The key of the first other root instance of the process that has since started with the same business ID. The list is empty
@@ -161,8 +161,8 @@ export interface ElementRuns {
   readonly scopeKey: number | null;
   readonly elementId: string;
   /**
-   * Whether these element instances ran in the process version that the instance had last. It is false if they ended before a
-   * migration.
+   * Whether these element instances ran in the final version of the process instance. It is false if they ended before the
+   * instance was migrated.
    */
   readonly isOfVersion: boolean;
   readonly activated: number;

@@ -1,12 +1,12 @@
-/** Lets the command line and the monitor erase exactly the cases that their preview has shown. */
+/** Lets the command line and the monitor erase exactly the process instances that their preview has shown. */
 import type { ErasurePreview } from '../grevy/erasure.js';
 import { RUNNING_INSTANCES } from './instance-terms.js';
 import type { Filter } from './terms.js';
 
 /**
- * Returns the request that erases the cases shown in a preview. The filter also matches the cases that the preview skipped, so
- * that the server skips them again and keeps their buffered messages. A case that was skipped because it was running matches only
- * while it still runs. Otherwise it could be erased although the preview never showed it.
+ * Returns the request that erases the root instances that a preview has shown. Its filter also matches those that the preview
+ * skipped, so that the server skips them again and keeps their buffered messages. An instance that was skipped because it was
+ * running matches only while it still runs. Otherwise it could be erased once it has ended, without ever being shown.
  */
 export function previewedCases({
   processInstanceKeys,

@@ -24,8 +24,8 @@ export interface TermDefinition {
   /** Whether the term's value may contain spaces, and so extends to the next term. */
   readonly isText?: true;
   /**
-   * Whether the term's name, followed by a colon, often occurs in error messages, like `at` in `failed at: line 3`. Inside the
-   * text of another term, such a name begins a new term only if no space follows the colon.
+   * Whether the term's name often occurs with a colon in error messages, like `at` in `failed at: line 3`. While the user is
+   * typing the text of another term, `at:x` then begins a new term, but `at: x` does not.
    */
   readonly isCommonWord?: true;
   /**
@@ -126,8 +126,8 @@ function termOf(text: string, terms: Terms): Term {
   // term, instead of being searched for as an ID.
   if (variable === undefined ? hasPrefix && compares : hasPrefix || compares)
     return comparisonOf(text, terms);
-  // If any value in the list looks like a key, all are treated as keys. A mistyped key is then rejected instead of being searched
-  // as text.
+  // If one value in a list looks like a numeric key, the whole list is treated as keys. A mistyped key in the list then gives an
+  // error instead of a text search.
   const isNumber = valuesOf(text).some(looksLikeKey) || (ofWord !== FIND && isInt64(text));
   const [, name = isNumber ? ofNumber : ofWord, value = text] = /^([a-zA-Z]\w*):([^]*)$/.exec(text) ?? [];
   return namedTerm(name, value.trim());

@@ -2,7 +2,10 @@
 import type { XmlElement } from '@grevy/xml';
 
 export class BuildFailure extends Error {
-  /** @param element the element that is at fault, if there is a single one */
+  /**
+   * Creates the failure.
+   * @param element the element that is at fault, if there is a single one
+   */
   constructor(
     message: string,
     readonly element?: XmlElement,
@@ -11,7 +14,7 @@ export class BuildFailure extends Error {
   }
 }
 
-/** Returns the failure for an element that lacks an id although records have to name it (spec 30 §14). */
+/** Returns the failure for a BPMN element without an id. The engine needs the id for its log records (spec 30 §14). */
 export function missingId(element: XmlElement): BuildFailure {
   return new BuildFailure('Element id must be present and not empty.', element);
 }

@@ -90,8 +90,8 @@ function emptyContract(writers: readonly Exchange[]): Contract {
 }
 
 /**
- * Groups the variables that the models read but never write by their likely source. The source is an element that receives
- * variables from outside, such as a service task, or the code of a BPMN error.
+ * Groups the variables that the models read but never write. Each group has the same likely source: either an element that
+ * receives variables from outside, such as a service task, or a BPMN error code.
  */
 function unwrittenByWriter(
   flow: ContractFlow,
@@ -123,8 +123,8 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // If the reading element can cope with a missing variable, the draft does not declare who writes it. Such a declaration would
-    // be a guess, and would hide the warning that `grevy check` gives for this read.
+    // If the element can cope with a missing variable, the drafted contract does not declare a writer for that variable. The
+    // declaration would be a guess, and would hide the warning of `grevy check` about this read.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);

@@ -65,7 +65,10 @@ export class Exchanges {
     return [...this.byElement.values()].flat();
   }
 
-  /** The variables that an element is completed or triggered with, apart from its form and its called process. */
+  /**
+   * Returns the variables that an element receives when it is completed or triggered. Variables from its form or its called
+   * process are not included.
+   */
   resultOf(by: ElementData): ObjectShape {
     const thrown = this.throws.get(by.element);
     if (thrown !== undefined) return unionOfObjects(thrown.map(({ variables }) => variables));

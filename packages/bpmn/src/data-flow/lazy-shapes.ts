@@ -9,9 +9,9 @@ export class LazyShapes {
   readonly #inferring: object[] = [];
 
   /**
-   * Returns a function that infers the shape (the static type) of a value that is written to a variable, and caches it. If the
-   * write reads its own result, as in `x = x + 1`, that read is ignored. If several writes depend on each other in a cycle, the
-   * shape is unknown.
+   * Returns a function that infers and caches the shape (the static type) of a value that is written to a variable. If the write
+   * reads its own result, as in `x = x + 1`, that read is ignored. If several writes depend on each other in a cycle, the shape
+   * is unknown.
    */
   lazy(write: object, infer: () => Shape): () => Shape {
     let shape: Shape | undefined;

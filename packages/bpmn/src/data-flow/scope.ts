@@ -7,7 +7,10 @@ import { isUnknown, type Field, type Fields, type Kind, type Shape } from './sha
 export interface Scope {
   readonly parent: Scope | undefined;
   readonly fields: Fields;
-  /** Whether the scope also has unknown names, as in a filter on a list from a worker. */
+  /**
+   * Whether the scope may have further names that the analysis does not know. An example is the scope of a filter on a list whose
+   * items have unknown fields.
+   */
   readonly isOpen?: boolean;
   /** Whether the names are the keys of a context that the expression builds. */
   readonly isContext?: boolean;
@@ -121,7 +124,7 @@ type ReadSubject =
       readonly of: string;
       readonly accepted: readonly Kind[];
     }
-  /** A test such as `x in [1, 2] and y`, in which the parser has made the `and` or `or` a part of the right side of `in`. */
+  /** A test such as `x in [1, 2] and y`. The parser reads it as `x in ([1, 2] and y)`, and does the same for `or`. */
   | { readonly kind: 'ungrouped-test'; readonly operand: Operand; readonly operator: 'and' | 'or' }
   /** A comparison of an operand with `other`, which is a literal or a name that is in no scope. */
   | {

@@ -34,8 +34,8 @@ export function evaluateConstant(
 ): Evaluation {
   if (expression.kind === 'static') return { ok: true, value: expression.value, warnings: [] };
   if (meter === undefined) return expression.compiled.evaluate(variables, runtime);
-  // The meter is also charged one step per character of the expression. Even an expression without a loop takes time to evaluate,
-  // and many start events may share the same expression.
+  // Charge the deployment's budget one step for each character of the expression. Even an expression without a loop takes time to
+  // evaluate, and one file may have it evaluated for many start events.
   meter.evaluationSteps(expression.text.length);
   const allowed = meter.evaluationStepsLeft;
   const budget = {

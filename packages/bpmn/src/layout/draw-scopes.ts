@@ -67,8 +67,8 @@ function drawContent(plane: Plane, planes: Plane[], scope: XmlElement): void {
 }
 
 /**
- * Draws a sub-process around its existing content, if that fits. This applies when only its own shape is missing, for example
- * after a rename.
+ * Draws the missing shape of a sub-process around the existing shapes of its children, and returns whether there was room for it.
+ * A sub-process can lose only its own shape, for example when it is renamed.
  */
 function encloseDrawnContent(plane: Plane, scope: XmlElement, subProcess: XmlElement): boolean {
   const content = plane.contentOf(subProcess);
@@ -104,8 +104,8 @@ function drawCollaboration(graph: ModelGraph, planes: Plane[], collaboration: Xm
     if (!isMissing(pool)) continue;
     const box = (process && poolAround(home === plane ? plane : draft, process)) ?? EMPTY_POOL;
     if (home !== plane) drafts.set(pool, { plane: draft, box });
-    // The pool gets a shape only if it overlaps no other pool. BPMN allows one pool without a border, whose process may lie
-    // between the others.
+    // The pool's process is already drawn, and the pool gets a shape around it only if that overlaps no other pool. Otherwise the
+    // pool stays without a border, which BPMN allows for one pool.
     else if (
       !pools.flatMap((other) => plane.shapes.get(other) ?? []).some((other) => overlaps(other.box, box))
     )

@@ -57,8 +57,8 @@ export async function replayToEnd(
       position: replay.position,
       lastProcessedPosition: replay.lastProcessedPosition,
     });
-    // Some of the state cannot be evicted and may alone exceed the budget. The limit is then raised, so that the next checkpoint
-    // is not due at once.
+    // Part of the state cannot be evicted from memory, and that part alone may exceed the memory budget. In that case the
+    // threshold for the next checkpoint is raised, because it would otherwise be due immediately.
     limitBytes = Math.max(tables.budgetBytes, tables.hotBytes + tables.budgetBytes / 2);
   }
   return { partitionId, position: replay.position, keyCounter: engine.state.keys.counter };

@@ -76,8 +76,8 @@ export class JobQueueCheck {
       records.some(affectsAllQueues) ||
       (command.intent === 'TIME_OUT' && first?.recordType !== 'EVENT')
     ) {
-      // A TIME_OUT command that has written no event also requires the check. In a banned instance the command is dropped, but
-      // the job still stops counting against its policy's `maxActive` limit.
+      // A job's TIME_OUT command affects the queues even if it has written no event. In a banned instance the command is dropped,
+      // but the job still stops counting against its policy's `maxActive` limit.
       this.checkAll();
     }
   }

@@ -33,8 +33,8 @@ interface QueriedLeader {
   readonly nowMs: number;
   readonly log: () => { readonly position: number; readonly isIdle: boolean };
   /**
-   * Returns the ID of this term of leadership. It is created on first use from the engine's random numbers. Call it only if a
-   * query needs it, because in a seeded test the draw changes the random numbers that expressions get afterwards.
+   * Returns the ID of this leader's term. The first call draws the ID from the engine's random number generator. Call it only
+   * when needed: in a seeded test, the draw would change the random numbers that FEEL expressions get later.
    */
   readonly leadership: () => string;
 }

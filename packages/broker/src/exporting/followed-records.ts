@@ -4,8 +4,8 @@ import type { OpenRecordSource } from './record-source.js';
 
 /**
  * Returns a record source that follows an open log.
- * @param passedPosition if compaction has removed records that the exporter has not read, it may skip them up to this position.
- * The default allows any skip, which is safe on a leader, because it compacts only exported records.
+ * @param passedPosition the position up to which records may be skipped if compaction has removed them. By default any records
+ * may be skipped. That is safe on a leader, which compacts only records that have been exported.
  */
 export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
   return async (from) => {

@@ -28,7 +28,10 @@ const SMOOTHING = 0.2;
 export class GradientLimit implements ConcurrencyLimit {
   #limit: number;
 
-  /** @param reference records a latency sample, and returns the reference latency to compare it with */
+  /**
+   * Creates the limit.
+   * @param reference records a latency sample, and returns the baseline latency to compare the sample with
+   */
   constructor(
     private readonly settings: GradientSettings,
     private readonly reference: (latencyMs: number) => number,

@@ -29,7 +29,10 @@ interface OpenBatch {
 export class JobOffers {
   #open: OpenBatch | undefined;
 
-  /** @param onAnswered must continue the open batch, and then call `keepOpen` or `close` */
+  /**
+   * Creates the job offers of a partition. A batch of records stays open until the gateways have answered its offers.
+   * @param onAnswered must continue processing the open batch, and then call `keepOpen` or `close`
+   */
   constructor(
     private readonly core: PartitionCore,
     private readonly subscriptions: PollSubscriptions | undefined,

@@ -50,13 +50,13 @@ export interface PartitionListener {
    */
   distributionInterrupted?(): void;
   /**
-   * Called when the partition has timed out while catching up with partition 1, and accepts instance starts, decisions and
-   * messages anyway.
+   * Called when the partition has given up waiting to catch up with partition 1. From then on, it accepts commands that start
+   * instances, evaluate decisions or publish messages anyway.
    */
   catchUpTimedOut?(): void;
   /**
-   * Called whenever the partition refuses a command. `processes` lists the processes whose new instances back-pressure has been
-   * holding back for some time, and may be empty.
+   * Called whenever the partition refuses a command. `processes` lists the processes for which back-pressure has been refusing
+   * new instances for some time. It may be empty.
    */
   startsShed?(processes: readonly ShedStartsStatus[]): void;
   clockChanged?(): void;

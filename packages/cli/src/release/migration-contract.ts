@@ -71,8 +71,8 @@ async function checkVariables(
   const openFiles: OpenFiles = new Map();
   const target = new MigrationTarget(bound, plan, openFiles, contract);
   const results: Partial<MigrationVariables>[] = [];
-  // The server returns the instances in groups, and does not say which of them a call activity has started. They are therefore
-  // checked as called instances only if all selected instances have a parent.
+  // The server returns groups of instances, and does not say which groups were started by a call activity. So the instances are
+  // checked as called instances only if every selected instance has a parent.
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));

@@ -10,9 +10,9 @@ import type { RestClient } from '../rest/rest-client.js';
 export type Server = Pick<GrevyClient, 'topology'> | Pick<RestClient, 'send'>;
 
 /**
- * Returns whether the variables would store the placeholder that the server shows for a masked value. On a server that masks
- * values, the placeholder's text counts anywhere in the variables, and on other servers it never counts. If the server cannot be
- * asked, only a value that equals the placeholder counts.
+ * Returns whether the variables contain the placeholder that the server shows for a masked value. If the server masks values, the
+ * placeholder is also detected inside a longer string. If it masks nothing, the result is false. If the server cannot be asked,
+ * only a value that equals the placeholder is detected.
  */
 export async function wouldStorePlaceholder(variables: string, server: Server | undefined): Promise<boolean> {
   if (!mayHaveHiddenPart(variables)) return false;

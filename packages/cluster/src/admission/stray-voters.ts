@@ -47,8 +47,8 @@ export function removeStrayVoters(
   let calmChecks = 0;
   void system.onConnectionChange(() => (calmChecks = 0));
   repeatUntilClosed(VOTER_CHECK_PERIOD_MS, waiting, async () => {
-    // A server must connect before it can become a voter. While no connection changes, most checks are therefore skipped, which
-    // saves fetching the large report that lists the voters.
+    // A server must connect before it can become a voter. So most checks are skipped while no server connects or disconnects.
+    // That saves fetching the large report that lists the voters.
     calmChecks += 1;
     if (calmChecks > CALM_VOTER_CHECKS && calmChecks % CALM_VOTER_CHECKS !== 0) return;
     if (brokerOf(configuration.current, nodeId)?.state !== 'ACTIVE') return;
@@ -101,9 +101,9 @@ export function strayVoters({ voters }: MetaGroup, brokers: readonly string[]): 
 }
 
 /**
- * Returns a reduced quorum that lets the brokers elect a JetStream leader without the voters that are not brokers. It is the
- * number of brokers, or the current quorum if that is lower, so it is always a majority of the brokers.
- * Returns undefined while a broker is down, because that broker may have the newest log entries.
+ * Returns a reduced quorum, with which the brokers can elect a JetStream leader even if all other voters are gone. It is the
+ * number of brokers, or the current quorum if that is lower. Either is a majority of the brokers. Returns undefined while a
+ * broker is down, because that broker may have the newest log entries.
  */
 export function rescueQuorum({ voters, quorum }: MetaGroup, brokers: readonly string[]): number | undefined {
   const isOnline = (broker: string) => voters.some(({ name, isOffline }) => name === broker && !isOffline);

@@ -1,6 +1,6 @@
 /**
- * The last version of the configuration that a broker has seen. The broker needs it for its server's name and tags before NATS
- * runs.
+ * Stores the last cluster configuration that a broker has seen. The broker needs it before NATS runs, to give its NATS server a
+ * name and tags.
  */
 import { mkdir } from 'node:fs/promises';
 import { ConfigurationFile } from '@grevy/broker';

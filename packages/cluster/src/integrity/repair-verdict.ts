@@ -52,8 +52,8 @@ export function repairVerdict(own: DamagedReplica, { reports, silentNodeIds }: P
     ({ states, verified }) => states[own.name]?.isLeader === true && verified?.isIntact !== true,
   );
   if (leader !== undefined) return wait(leader.nodeId, 'leads with a damaged replica');
-  // The rebuild copies the leader's data, and any peer may be the leader by then. So it waits until every peer has verified its
-  // older blocks too.
+  // The rebuild copies the data of the stream's leader, and any peer may have become the leader by then. So the rebuild must wait
+  // until every peer has also verified its older blocks.
   const kind = withUnchecked('older-blocks') === undefined ? 'rebuild' : 'verify-more';
   if (own.isQuarantined) return { kind };
   const first = reports.find(

@@ -1,6 +1,6 @@
 /** Sends appends at once, or holds them back temporarily. Held appends are sent in their original order. */
 export class HeldAppends {
-  /** The held appends; undefined while appends are sent at once. */
+  /** The log appends that are being held back. It is undefined while appends are sent immediately. */
   #held: (() => void)[] | undefined;
   #onTheWay = 0;
   #whenNoneIs: (() => void) | undefined;

@@ -10,7 +10,7 @@ import { followersOf } from './missing-replicas.js';
 
 /** Returns the subject on which the servers announce a stream's new leader. */
 export function electionSubject(stream: string): string {
-  // https://docs.nats.io/reference/jetstream/advisory/stream-leader-elected
+  // The subject is documented at https://docs.nats.io/reference/jetstream/advisory/stream-leader-elected
   return `$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.${stream}`;
 }
 
@@ -51,8 +51,8 @@ export function claimStream(connection: NatsConnection, stream: string): void {
 }
 
 /**
- * Returns whether the stream's leader responds. Only the leader listens on the stream's subject, and it rejects the probe, whose
- * expected sequence can never match.
+ * Returns whether the stream's leader responds. It publishes a probe message on the stream's subject, where only the leader
+ * listens. The probe expects an impossible sequence number, so the leader rejects it instead of storing it.
  */
 export async function probeStream(connection: NatsConnection, subject: string): Promise<boolean> {
   const expectation = headers();

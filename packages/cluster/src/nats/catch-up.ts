@@ -23,8 +23,8 @@ export class CatchUp {
   ) {}
 
   /**
-   * Whether the NATS server has caught up once. The result stays true if the server later falls behind, because the cluster
-   * monitors that separately, and restarting the broker would not help.
+   * Whether the NATS server has caught up with all logs at least once. It stays true if the server later falls behind, because a
+   * separate monitor reports that.
    */
   get isDone(): boolean {
     return this.#isDone;

@@ -28,7 +28,10 @@ export class HighWaterMarkFile {
   #storing: Promise<void> = Promise.resolve();
   #timer: Timer;
 
-  /** @param directory the partition's directory */
+  /**
+   * Creates the object that stores a partition's high-water mark.
+   * @param directory the partition's directory
+   */
   constructor(
     private readonly directory: string,
     private readonly runtime: Pick<Runtime, 'after' | 'now'>,

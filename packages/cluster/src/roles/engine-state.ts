@@ -89,8 +89,8 @@ export class EngineState implements FollowingState {
     this.onPartition(partition);
     const stepDown = async (): Promise<LeadershipTransfer | undefined> => {
       this.onPartition(undefined);
-      // The writer is closed after a timeout, because a log without a majority confirms nothing. The next leader continues with
-      // whatever the log has stored.
+      // Draining waits until the log has confirmed all appends, which never happens if the log has lost its majority. So the
+      // writer is closed after a timeout. The next leader continues with whatever the log has stored.
       const timer = this.runtime.after(STEP_DOWN_TIMEOUT_MS, () => void writer.close());
       await partition.drain();
       timer.cancel();

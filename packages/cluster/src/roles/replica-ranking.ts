@@ -81,9 +81,9 @@ export class ReplicaRanking {
   }
 
   /**
-   * Returns whether this machine's NATS server should lead the log's stream. It should not if another replica has a faster disk.
-   * It also should not if it cannot reach a server that another replica can reach, because that server would miss the leader and
-   * start an election.
+   * Returns whether this machine's NATS server should lead the log's stream. It should not if another replica has a faster disk,
+   * or can reach a server that this machine cannot reach. Such a server would not hear from the stream's leader, and would start
+   * an election.
    */
   mayLeadStream(nowMs: number): boolean {
     const isLinked = (member: string) => this.own.fitness?.links.includes(member) === true;

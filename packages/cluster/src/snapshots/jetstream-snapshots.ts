@@ -64,8 +64,8 @@ export class JetStreamSnapshots implements SnapshotStore {
   }
 
   /**
-   * The handle that erases purged messages of this stream from the disk. Messages that must survive an erasure have to be written
-   * again. That applies only to the partition metadata, because the next snapshot replaces everything else.
+   * The object that erases this stream's purged messages from the disk. An erasure rewrites the messages that must survive it.
+   * Here these are only the partition metadata, because the next snapshot replaces all other messages.
    */
   get erasure(): StreamErasure {
     return new StreamErasure(this.connection, this.stream, this.subject, `${this.subject}.note.>`);
@@ -181,7 +181,10 @@ export class JetStreamSnapshots implements SnapshotStore {
     return despiteSilence(this.runtime, stopped, request);
   }
 
-  /** Each transfer has a signal of its own, because Node.js warns of more than ten listeners on one. */
+  /**
+   * Returns a new abort signal for one transfer. Transfers do not share a signal, because Node.js warns if one has more than ten
+   * listeners.
+   */
   #untilClosedOr(stopped?: AbortSignal): AbortSignal {
     return AbortSignal.any([this.#closed, stopped].filter((signal) => signal !== undefined));
   }

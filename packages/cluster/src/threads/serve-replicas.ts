@@ -54,7 +54,7 @@ async function join(
   );
   const keepAlive = new KeepAlive(runtime, () => {
     membership.repeatHeartbeat();
-    // The flush sends a ping, so that the server keeps this thread's connection open.
+    // Flushing sends a ping, so that the NATS server keeps this thread's connection open.
     cluster.channel.flush?.();
   });
   const membership: Membership = new Membership({

@@ -1,4 +1,4 @@
-/** The types that settings can have, each as a function that makes an entry of the table. */
+/** The types that a setting can have, such as text or integer. Each type is a function that declares a setting. */
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { formatDataSize, parseDataSizeBytes } from './data-size.js';
 import { adviceOnPeriod, formatDuration, parseDurationMs } from './duration.js';
@@ -25,7 +25,7 @@ interface Bounds {
   readonly minError?: string;
 }
 
-/** A text that has a default. */
+/** Declares a string setting that has a default. */
 export function text<Field extends string = never>(
   entry: Entry<Field> & { readonly default: string },
 ): Setting<string, Field> {
@@ -39,7 +39,7 @@ export function text<Field extends string = never>(
   );
 }
 
-/** A text that may be missing; an empty one counts as missing. */
+/** Declares a string setting that may be missing. An empty string counts as missing. */
 export function optionalText<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<string | undefined, Field> {
@@ -86,7 +86,7 @@ export function integer<Field extends string = never>(
   );
 }
 
-/** An integer that may be missing. */
+/** Declares an integer setting that may be missing. */
 export function optionalInteger<Field extends string = never>(
   entry: Entry<Field> & Bounds,
 ): Setting<number | undefined, Field> {
@@ -239,7 +239,7 @@ export function list<Field extends string = never>(entry: Entry<Field>): Setting
   return setting<readonly string[], Field>(entry, 'list', [], '', LIST_SCHEMA, itemsOf);
 }
 
-/** A list of positions on a log. */
+/** Declares a setting whose value is a list of log positions. */
 export function positions<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<readonly number[], Field> {

@@ -28,7 +28,7 @@ export interface AgentStep {
   readonly answered?: AnsweredCall;
 }
 
-/** The ids of the calls whose results the agent needs and does not have. */
+/** Returns the ids of the tool calls whose results the agent still lacks. */
 export function missingResults(memory: Memory, { contents }: ToolResults): readonly string[] {
   const awaited = [
     ...memory.discovering.map(discoveryId),

@@ -28,8 +28,8 @@ export interface AnsweredCall extends Omit<Answer, 'message'> {
 const JSON_INSTRUCTION = 'Give your final answer as one JSON object, without any other text.';
 
 /**
- * The keys of the jobs that have called the language model, by element instance and by the revision of the agent's conversation
- * memory.
+ * The keys of the jobs that have called the language model. They are grouped by element instance and by the revision of the
+ * agent's conversation memory.
  */
 const CALLING_JOBS = new WeakMap<DeployedElement, RecentCache<string, Set<string>>>();
 

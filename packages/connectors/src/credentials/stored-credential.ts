@@ -55,7 +55,8 @@ export function credentialOf(
 ): StoredCredential {
   if (!isJsonObject(value) || !isJsonObject(value.authentication))
     throw new ConnectorInputError("Expected its value to be a context with the context 'authentication'.");
-  // The credential's template has the fields of a refresh token one level deeper than the element's template has.
+  // A stored credential nests the refresh token's fields in `oauthRefreshToken`, whereas an element has them at the top level.
+  // They are moved up here.
   const { oauthRefreshToken: nested, ...fields } = value.authentication;
   const isNested = fields.type === 'oauth-refresh-token' && isJsonObject(nested);
   const authentication = isNested ? { ...fields, ...nested } : fields;
@@ -73,8 +74,8 @@ export function credentialOf(
 }
 
 /**
- * Returns the element's URL, or the stored credential's URL if the element has none. One exception: a concatenation such as `base
- * + "/path"` gives null if a variable is missing. That null is returned, so that the credential's URL does not hide the mistake.
+ * Returns the element's URL, or the stored credential's URL if the element's URL is blank. The exception is a concatenation that
+ * gives null because a variable is missing. That null is returned, so that the credential's URL does not hide the mistake.
  * @param source the expression of the element's URL in the model
  */
 export function urlWith({ url }: StoredCredential, own: JsonValue, source = ''): JsonValue {
@@ -87,8 +88,8 @@ function isBlank(value: JsonValue): boolean {
 }
 
 /**
- * Runs `read`, and rewords its error messages for a stored credential. They are written for an element's input mappings, whereas
- * a credential's values are the fields of a cluster variable.
+ * Runs `read`, and rewords the message of any error that it throws. The original messages speak of an element's input mappings,
+ * but the values of a stored credential are fields of a cluster variable.
  */
 function withFieldNames<T>(read: () => T): T {
   try {

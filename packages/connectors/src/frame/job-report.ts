@@ -77,8 +77,8 @@ export class JobReporter {
       // Check that a custom connector's result is JSON. Unlike `jsonText`, this call rejects a promise or a Map.
       if (!isBuiltIn) EXACT_JSON.stringify(parts);
       response = parts.response === undefined ? undefined : this.#masked(parts.response);
-      // The result of a built-in connector is marked as untrusted. An AI agent's `Completion` is exempt, because it also contains
-      // trusted documents from the BPMN model. The agent marks the language model's answers in it by itself.
+      // The result of a built-in connector is marked as untrusted. An AI agent's `Completion` is the exception, because it also
+      // contains trusted documents from the BPMN model. The agent itself marks the parts that come from the language model.
       if (response !== undefined && isBuiltIn && !(outcome instanceof Completion))
         response = markUntrusted(response);
       output = response === undefined ? undefined : outputOf(this.headers, response, this.runtime);
@@ -88,7 +88,8 @@ export class JobReporter {
         ...(parts.adHoc && { adHoc: this.#maskedActivations(parts.adHoc) }),
       };
     } catch (error) {
-      // The job is not retried, because the call was made, and another result would be just as unusable.
+      // The connector's call has succeeded, but its result is unusable. The job is not retried, because a retry would repeat the
+      // call and get an equally unusable result.
       return this.ofFailure(
         error instanceof ConnectorError
           ? error
@@ -205,8 +206,8 @@ function failed(
     retryBackoffMs,
     variables: { error },
   } as const;
-  // If the report is too large, for example because of a large error page, the error's details are dropped. An oversized report
-  // would otherwise fail the job without its remaining retries.
+  // If the failure report is too large, for example because of a long error page, the error's details are dropped. Otherwise the
+  // job would fail for good, even though it has retries left.
   return sizeOf(report) <= MAX_RESULT_BYTES
     ? report
     : { ...report, variables: { error: { ...error, variables: null } } };

@@ -100,9 +100,9 @@ function needsSearch(
 }
 
 /**
- * Some process versions have accepted an inbound event and others have rejected it. This throws the rejection if the event was
- * probably meant for a rejecting version: one with a waiting instance, or one that is newer than all accepting versions. It is
- * called only if no instance of an accepting version is known to wait.
+ * Handles an inbound event that some process versions have accepted and others have rejected. It throws the rejection if the
+ * event was probably meant for a rejecting version. That is assumed if the version has a waiting instance, or is newer than all
+ * accepting versions. Call it only if no instance of an accepting version is known to wait.
  */
 async function checkObjections(
   rest: RestGateway,
@@ -134,8 +134,8 @@ function byMessage(acceptances: readonly Acceptance[]): readonly Receivers[] {
 }
 
 /**
- * Sends the event to all receivers. Messages go first, and the creation of an instance last: if a message is rejected, the event
- * may be sent again, and only a creation is unsafe to repeat.
+ * Sends an inbound event to all receivers. Messages are sent before an instance is created. If a message is rejected, the source
+ * may send the event again, and that must not create a second instance.
  */
 async function sendAll(
   rest: RestGateway,
@@ -154,8 +154,9 @@ async function sendAll(
           ? await createInstance(rest, first)
           : await sendMessage(rest, first.message, group, {
               verdicts,
-              // Only the first message is rejected if a newer process version has been deployed meanwhile. Rejecting a later one
-              // would make the event be handled again, although it was already partly delivered.
+              // The check for a newly deployed process version applies only until the first message is delivered. If a later
+              // message were rejected for that reason, the event would be handled again, although it was already partly
+              // delivered.
               latestDefinitionKey: delivery === undefined ? latestDefinitionKey : undefined,
             });
       delivery ??= { element: first.element, correlation };

@@ -57,8 +57,9 @@ export async function sendMessage(
   try {
     return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
       if (!isUnsupported(error)) throw error;
-      // This gateway cannot limit a message to certain process versions, so send a plain message, which reaches all of them. Fail
-      // instead if one version must not get the event, because its listener is down or has not authenticated the sender.
+      // This gateway cannot limit a message to certain process versions, so send a plain message, which reaches all versions. But
+      // fail if some version must not get the event. A version is barred if its listener is down, or has not authenticated the
+      // sender.
       const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
       if (bar === undefined) return send(undefined, timeToLive);
       throw new GatewayError(

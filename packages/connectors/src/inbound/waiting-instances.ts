@@ -20,7 +20,10 @@ interface Subscription {
   readonly messageSubscriptionState: string;
 }
 
-/** Whether an instance waits at the element with this correlation key. Without a key, any of the searched keys matches. */
+/**
+ * A function that tells whether a process instance waits at the element with the given correlation key. If the key is omitted,
+ * any correlation key that `findWaiting` searched for counts.
+ */
 export type IsAwaited = (element: InboundElement, correlationKey?: string) => boolean;
 
 /**

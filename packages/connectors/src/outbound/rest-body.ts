@@ -73,8 +73,8 @@ async function withDocumentsInlined(
 }
 
 /**
- * Returns a reader that limits the total size of documents, because a short list of references could stand for more than fits
- * into memory.
+ * Returns a function that reads documents, and fails once their total size exceeds a limit. A few document references could
+ * otherwise load more than fits into memory.
  */
 function boundedReader(documents: Documents): ReadDocument {
   let bytes = 0;

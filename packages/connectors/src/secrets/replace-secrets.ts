@@ -75,9 +75,9 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
       pieces.set(0, piece);
     if (position === 'end' && text.endsWith(piece)) pieces.set(text.length - piece.length, piece);
     if (position !== 'static') continue;
-    // If the model maps a static text to this input, every secret placeholder of that text is trusted wherever it occurs in the
-    // value. The rest of the text is not compared, because the engine interprets escapes and an operator may have corrected the
-    // value.
+    // The model maps a static text to this input. Each secret placeholder in that text is trusted wherever it occurs in the
+    // input's value. The text around the placeholders need not match, because the engine interprets escapes, and an operator may
+    // have corrected the value.
     const named = new Set(piece.match(PLACEHOLDER));
     for (const match of text.matchAll(PLACEHOLDER))
       if (named.has(match[0])) pieces.set(match.index, match[0]);
@@ -85,9 +85,9 @@ function markAnchored(candidate: Candidate, places: readonly SecretPlace[]): voi
 }
 
 /**
- * Finds the model's secret placeholders whose exact position in the input is unknown, by searching for their text. They are
- * trusted only if the input has no more occurrences than the model. An additional occurrence must have come from a variable,
- * which must not be able to read secrets.
+ * Searches the input for those of the model's secret placeholders whose exact position is unknown. The matches are trusted only
+ * if there are no more of them than the model has. Any extra match has come from a variable, and variables must not be able to
+ * read secrets.
  */
 function markFloating(candidates: readonly Candidate[], places: readonly SecretPlace[]): void {
   const floating = places.filter(({ position }) => position === 'inside' || position === 'below');

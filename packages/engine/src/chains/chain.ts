@@ -1,6 +1,6 @@
 /**
- * A chain is all the work that one external command causes without waiting, measured in steps (ADR 266). Only the leader tracks
- * chains.
+ * A chain consists of an external command and all follow-up commands that it causes until the process waits. Its work is measured
+ * in steps (ADR 266). Only the leader tracks chains.
  */
 import type { AnyRecord, ChainTrace } from '@grevy/protocol';
 import {
@@ -57,8 +57,8 @@ export class Chain {
   }
 
   /**
-   * Adds the cost of a processed batch to this chain of follow-up commands, and updates whether the chain counts as large or as
-   * demanding.
+   * Adds the cost of a processed batch to this chain of follow-up commands, and updates the flags `isLarge` and `isDemanding`.
+   * The scheduler uses these flags to give other commands a turn.
    */
   charge(steps: number, records: readonly AnyRecord[], state: EngineState): void {
     const { largeChainSteps = DEFAULT_LARGE_CHAIN_STEPS, maxLoopSteps = DEFAULT_MAX_LOOP_STEPS } =

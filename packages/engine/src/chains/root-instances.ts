@@ -6,7 +6,10 @@ import { RecentMap } from './recent-map.js';
 
 export type RootInstance = Pick<ProcessInstanceValue, 'processInstanceKey' | 'processDefinitionKey'>;
 
-/** Returns any element of a process instance. Every element names the definition and the parent of its instance. */
+/**
+ * A function that returns any element instance of a process instance. Any one will do, because each has the keys of the process
+ * definition and of the parent instance.
+ */
 type ElementOf = (processInstanceKey: Key) => ProcessInstanceValue | undefined;
 
 export class RootInstances {

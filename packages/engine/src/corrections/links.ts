@@ -19,7 +19,10 @@ export interface Link {
   readonly isCounted?: boolean | undefined;
 }
 
-/** A part of a variable that a correction changes, either directly or because a mapping computes it from a changed value. */
+/**
+ * A part of a variable that a correction changes. The correction either edits it directly, or changes a value from which a
+ * mapping computes it.
+ */
 export interface Part {
   readonly path: readonly PathStep[];
   /** The position of an item that is removed, if the part is a list. */
@@ -66,8 +69,8 @@ export function overlap(one: readonly PathStep[], other: readonly PathStep[]): b
  */
 export function partThrough({ at, source, passes, isCounted }: Link, part: Part): Part | undefined {
   const { path } = part;
-  // In FEEL, `list.field` is the list of every item's `field`. A change of `list[2].field` therefore changes item 2 of the
-  // result, so the list indexes in the changed path are collected here.
+  // In FEEL, `list.field` is the list of every item's `field`. So if `list[2].field` changes, item 2 of that result changes. The
+  // list indexes in the changed path are collected here to find that item.
   const positions: PathStep[] = [];
   let next = 0;
   for (const field of source.slice(1)) {

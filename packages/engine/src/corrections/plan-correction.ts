@@ -27,9 +27,8 @@ export function planCorrection(
     steps.flatMap(({ callers, scopes }) => [...callers, ...scopes].map(({ key }) => key)),
   );
   const unused = new Set(refresh);
-  // Whether the correction's `refresh` list names the copy of a variable that scope `key` holds. A name in the list means the
-  // copy that the failed element sees. It also means a shadowed copy in an enclosing scope, if an edit affects that copy
-  // (`isReached`).
+  // Whether the correction's `refresh` list selects the local copy `name` in the scope `key`. A listed name selects the copy that
+  // the failed element sees. It also selects a shadowed copy in an enclosing scope, if an edit affects that copy (`isReached`).
   const isNamed = (key: Key, name: string, isReached: boolean): boolean => {
     const isMeant = seen.has(`${key} ${name}`) || (isReached && around.has(key) && refresh.includes(name));
     if (isMeant) unused.delete(name);
@@ -59,8 +58,9 @@ function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): Correc
 }
 
 /**
- * Resolves `names` to the local copies of variables, such as mapped inputs, that the failed element sees. If nested scopes have
- * copies with the same name, the innermost is selected. An outer one is selected too if a selected copy is computed from it.
+ * Finds the local variable copies, such as mapped inputs, that have one of `names` and that the failed element sees. If nested
+ * scopes have copies with the same name, the innermost copy is selected. An outer copy is selected too if it is the source of a
+ * selected copy.
  */
 function namedCopies({ scopes }: FailedStep, names: readonly string[]): readonly string[] {
   const named: string[] = [];

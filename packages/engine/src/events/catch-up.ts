@@ -28,8 +28,8 @@ export const catchUpJoined: CatchUpApplier = (state, key, value, resumedMs) => {
 };
 
 /**
- * Records a timer or command that a suspended instance has missed. A missed timer does not fire until the resumed instance has
- * caught up to it.
+ * Records a timer or command that an instance has missed while it was suspended. After resuming, the instance handles its missed
+ * events in order, so a missed timer does not fire before its turn.
  */
 export const eventMissed: CatchUpApplier = (state, key, { processInstanceKey: rootKey }) => {
   const timer = state.timers.get(key);

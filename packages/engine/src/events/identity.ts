@@ -17,8 +17,8 @@ export const initialEntriesRemembered: Applier<'IDENTITY_SETUP'> = (state, _key,
 };
 
 /**
- * Stores the assignment of a predefined role. An event has exactly one scope, because each scope is a separate identity entry,
- * and only one entry can be stored under the event's key.
+ * Stores the assignment of a predefined role. A role can be limited to scopes, such as single processes. Each scope is stored as
+ * a separate entry under the key of its event, so an event has exactly one scope.
  */
 export const readyRoleAssigned: Applier<'READY_ROLE'> = (state, key, { scopes: [scope], ...value }) => {
   if (scope !== undefined) state.identities.put(key, entityOfAssignment({ ...value, scope }));

@@ -22,8 +22,8 @@ export const instanceSuspended: SuspensionApplier = (state, key, value, suspende
 };
 
 /**
- * Resumes a process instance and its timers. Its jobs are resumed separately, each by a JOB_RELEASED event, because a job can
- * only be pushed to a worker's stream together with a record of its own.
+ * Resumes a process instance and its timers. Each job is resumed separately by a JOB_RELEASED event, because pushing a job to a
+ * worker's stream requires a log record for that job.
  */
 export const instanceResumed: SuspensionApplier = (state, key) => {
   state.suspensions.table.delete(key);

@@ -50,8 +50,8 @@ export const IMPORT_RULES = {
   'message-subscriptions': 'derived',
   'tagged-versions': 'derived',
 
-  // The import does not transfer these tables. An export only reports banned instances. It runs while the partitions are idle, so
-  // no message correlation is in progress.
+  // The import does not transfer these tables. An export reports banned instances instead of exporting them. No message
+  // correlation is in progress during an export, because the partitions are idle then.
   'banned-instances': 'not moved',
   'deleted-resources': 'not moved',
   'idempotency-keys': 'not moved',

@@ -57,8 +57,8 @@ export class CompactBudget implements BatchBudget {
 }
 
 /**
- * The record types that normally repeat the variables of a message that was already delivered. A compact batch omits the
- * variables from them, because a large old message could leave no space in the batch for the next one.
+ * The events that normally repeat the variables of a message that was already delivered. A compact batch omits those variables,
+ * because a large old message could otherwise leave no space in the batch for the next message.
  */
 const REPEATS_MESSAGE: { readonly [V in ValueType]?: readonly EventIntentOf<V>[] } = {
   MESSAGE_SUBSCRIPTION: ['CORRELATED'],
@@ -85,8 +85,8 @@ export class CompactProcessing extends Processing {
 }
 
 /**
- * The value types of requests that operate on a running process instance. The size of their result depends on that instance, so a
- * client cannot avoid an oversized batch by sending less data.
+ * The value types of requests that operate on a running process instance. The size of the records that such a request causes
+ * depends on the instance. So the client cannot avoid an oversized batch by sending less data.
  */
 const REPAIRS: readonly ValueType[] = [
   'AD_HOC_SUB_PROCESS_INSTRUCTION',

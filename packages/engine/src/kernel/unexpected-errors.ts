@@ -10,8 +10,8 @@ import { bannableInstanceOf, resultOfBanned } from './banning.js';
 import type { Processing } from './processing.js';
 
 /**
- * Rejects the batch's initial command, and bans its process instance if its intent is a banning one. A size error never causes a
- * ban.
+ * Rejects the batch's initial command after an unexpected error. For intents that are marked with `bans`, it also bans the
+ * process instance. Exceeding the batch size never causes a ban.
  */
 export function handleUnexpectedError(processing: Processing, error: unknown): void {
   const command = processing.initialCommand;

@@ -1,6 +1,6 @@
 /**
- * Enforces that a user with the predefined role of a requester or a clerk submits only the variables of the form that the task
- * list shows (spec 31 §7, ADR 205).
+ * Restricts users with the predefined role of a requester or a clerk: they may submit only the variables of the form. That is the
+ * form which the task list shows them (spec 31 §7, ADR 205).
  */
 import { EMBEDDED_FORM_PREFIX } from '@grevy/bpmn';
 import { checkSubmission, formatViolations, type Violation, withKeptValues } from '@grevy/forms';
@@ -31,7 +31,10 @@ const MISSING_FORM = new Rejection(
   'Expected to check the variables against the form, but the form is not deployed or has been deleted. Ask an operator',
 );
 
-/** Returns the start form of a process. As in the task list, a linked form is its latest version, regardless of its binding. */
+/**
+ * Returns the start form of a process. For a linked form this is the latest version, regardless of the binding in the model,
+ * because the task list shows that version too.
+ */
 export function formOfStart(
   state: EngineState,
   { processDefinitionKey, tenantId }: ValueOf<'PROCESS'>,
@@ -97,9 +100,9 @@ export function submissionRejection(
 }
 
 /**
- * Returns the variables of a task's completion, with the real values in place of the masked ones that the user has left
- * unchanged. Such a completion is always validated against the form.
- * Without that validation, a sender could move a masked value into a field where it is visible, or into another row of a list.
+ * Returns the variables with which a user task is completed. Where the user has left a masked value unchanged, the real value is
+ * put back. Such a completion is always validated against the task's form. Otherwise a user could move a masked value into a
+ * visible field, or into another row of a list.
  */
 export function variablesOfCompletion(
   processing: Processing,

@@ -1,4 +1,7 @@
-/** The claims on unique business ids that this partition has made, and those of others that wait for one of its ids (ADR 106). */
+/**
+ * Stores the claims on unique business ids (ADR 106). It has the claims that this partition has made, and the claims that wait
+ * for a business id which this partition manages.
+ */
 import { type BusinessIdClaimValue, type Key, VALUE_TYPES } from '@grevy/protocol';
 import { type Infer, object } from '@grevy/protocol/schema';
 import { type BusinessIdEntry, businessIdText } from './business-ids.js';
@@ -26,7 +29,7 @@ export type WaitingClaim = Infer<typeof waitingClaim>;
 const REQUESTED = 1;
 
 export class BusinessIdClaims {
-  /** The claims that this partition has made, by process instance key. */
+  /** The claims on business ids that this partition has made, by process instance key. */
   readonly own: Table<OwnClaim>;
   readonly waiting: Table<WaitingClaim>;
   readonly #requested = new GroupIndex<OwnClaim, number>(({ state }) =>

@@ -40,9 +40,9 @@ export class CompensationSubscriptions {
   }
 
   /**
-   * Yields the open subscriptions in a scope instance and in its completed inner scopes. Inner subscriptions are found through
-   * their scope's subscription, so they come first: a caller that removes subscriptions and stops early can then still find the
-   * rest.
+   * Yields the open compensation subscriptions in a scope instance and in its completed inner scopes. The subscriptions inside an
+   * inner scope come before that scope's own subscription, through which they are found. So a caller may delete subscriptions in
+   * this order, stop early, and still find the rest later.
    * @param activityId restricts the result to this activity of the scope and its contents
    */
   *openIn(scopeKey: Key, activityId?: string): Subscriptions {

@@ -23,7 +23,7 @@ const summary = object((field) => ({
   lastDeletionKey: field.key(NO_KEY),
   /** Whether the role `admin` has ever had a member. */
   hasHadAdministrator: field.boolean(false),
-  /** Whether the owners of ready roles have received the permissions that feature level 5 added to those roles. */
+  /** Whether those who have a predefined ("ready") role have received the permissions that feature level 5 added to that role. */
   areReadyRolesUpgraded: field.boolean(false),
 }));
 type Summary = Infer<typeof summary>;
@@ -79,7 +79,10 @@ export class Identities {
     return subject === undefined ? undefined : this.#entityAt(this.#bySubject.first(subject));
   }
 
-  /** The memberships, authorizations and ready roles of an owner, in the order of their last changes. */
+  /**
+   * Returns the memberships, authorizations and predefined roles of a user, group or other owner, in the order of their last
+   * changes.
+   */
   ownedBy(id: string): readonly IdentityEntity[] {
     return [...this.#byOwner.keysOf(id)].sort((a, b) => a - b).flatMap((key) => this.#entityAt(key) ?? []);
   }

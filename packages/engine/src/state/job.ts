@@ -7,9 +7,12 @@ const JOB_STATES = ['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN', 'SUSPE
 export type JobState = (typeof JOB_STATES)[number];
 
 const jobPolicyState = object((field) => ({
-  /** Whether the job is in the queue of its type (spec 38 §3). */
+  /** Whether the job has been added to the queue from which jobs of its type are dispatched under a job policy (spec 38 §3). */
   isQueued: field.boolean(false),
-  /** Failures and timeouts are counted only while a policy needs them. Resolving an incident resets both counts. */
+  /**
+   * The number of the job's failures and, in the next field, of its timeouts. They are counted only while a job policy needs
+   * them. Resolving an incident resets both counts.
+   */
   failures: field.int(0),
   timeouts: field.int(0),
 }));
@@ -26,7 +29,7 @@ export const job = object((field) => ({
 }));
 export type Job = Infer<typeof job>;
 
-/** The group of activatable jobs that a worker asks for. */
+/** Returns the index key under which the activatable jobs of one job type and tenant are grouped. */
 export function activatableGroup(type: string, tenantId: string): string {
   return `${tenantId}\u0000${type}`;
 }

@@ -25,8 +25,8 @@ type GroupOf = (message: MessageValue) => string | undefined;
  */
 export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
   /**
-   * For each subgroup, the key below which all messages are known to have expired. Many expired messages may await removal, and
-   * this cache avoids scanning them again.
+   * Caches how far the search has already skipped expired messages. For each subgroup of the index, it has the message key below
+   * which all messages have expired. This avoids scanning them again while they await removal.
    */
   readonly #passed = new Map<string, Passed>();
 
@@ -38,8 +38,8 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
   }
 
   /**
-   * Returns the key of the oldest message in the same subgroup of the index as `message` that has not expired and passes
-   * `isWanted`. Messages with a higher key than `youngerKey` are not considered.
+   * Returns the key of the oldest message that has not expired and passes `isWanted`. It searches only the index subgroup that
+   * contains `message`, and only keys up to `youngerKey`.
    */
   firstAlive(
     message: BufferedMessage,
@@ -74,8 +74,8 @@ export class MessagesByAddress extends GroupHeadsIndex<BufferedMessage> {
   }
 
   /**
-   * Returns the keys of the messages in the same group of the index as `message` (for example, with the same name and correlation
-   * key) that have been received by the same processes.
+   * Returns the keys of the messages in the same index subgroup as `message`. They share its group key, such as name and
+   * correlation key, and the same processes have received them.
    */
   keysBeside(message: BufferedMessage): readonly number[] {
     const place = placeOf(this.#groupOf, message, 0);

@@ -53,8 +53,8 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   return (scope) => {
     const mark = heldBytes();
     const variable = readVariable(name, scope);
-    // Reading FEEL's loop variable `partial` copies a list, which counts against the memory budget. That amount is given back
-    // here, because the filter or path that follows does not keep the copy.
+    // Reading FEEL's loop variable `partial` copies a list, and the copy counts against the memory budget. That memory is
+    // credited back here, because the filter or path that follows does not keep the copy.
     release(mark);
     return variable === undefined
       ? applySteps(null, steps, scope, pathLength)

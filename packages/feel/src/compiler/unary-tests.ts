@@ -91,7 +91,7 @@ export function compileRangeTest(node: RangeNode, compile: Compile): Evaluator {
       { value: start(scope), closed: node.start.closed },
       { value: end(scope), closed: node.end.closed },
     );
-    // The input is deliberately read once per bound, so that a missing input gives two warnings.
+    // The input is deliberately read twice, once for each bound of the range. A missing input thus gives one warning per bound.
     readInput(scope);
     return compareRange(readInput(scope), range, scope.state);
   };

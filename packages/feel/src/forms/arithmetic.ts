@@ -57,8 +57,9 @@ export const FORM_OPERATIONS: Operations = {
 };
 
 /**
- * Adds a duration to a date or time as forms do. A date that is moved by a part of a day becomes a date and time, and whole days
- * keep the time of day across daylight saving changes. Returns undefined for all other sums.
+ * Adds a duration to a date or time in the two cases in which forms differ from processes. A date plus a fraction of a day gives
+ * a date and time. A zoned date and time plus whole days keeps its time of day across daylight saving changes. Returns undefined
+ * for all other sums.
  */
 function shifted(point: FeelValue, shift: FeelValue): FeelValue | undefined {
   if (!(shift instanceof DaysTimeDuration)) return undefined;

@@ -1,4 +1,4 @@
-/** The syntax that form-js accepts besides that of processes. */
+/** The FEEL syntax that form-js accepts in addition to the FEEL syntax of BPMN processes. */
 import type { Node, TestNode, UnaryTests } from '../ast.js';
 import { parseNumber } from '../numbers/number.js';
 import { parseComparison, parseComparisonOf, parseControlFlow, parseTypeName } from '../parser/expression.js';
@@ -24,7 +24,8 @@ const FORM_RULES: Rules = {
 };
 
 /**
- * Keywords that forms accept as variable names. They are likely keys of fields, and are unambiguous where a value is expected.
+ * The FEEL keywords that forms accept as variable names. A form field may well have such a key, and these words are unambiguous
+ * where a value is expected.
  */
 const KEYWORDS_AS_NAMES = ['return', 'in', 'function'];
 
@@ -41,7 +42,8 @@ class FormParser extends Parser {
   }
 
   override nameWithSpaces(): string | undefined {
-    // An operator ends the name, unless it is part of a function's name, as in `days between(a, b)`.
+    // A word operator such as `between` ends a name with spaces. The exception is a function name that ends in that word, as in
+    // `days between(a, b)`.
     const functionName = this.attempt(() => {
       const name = super.nameWithSpaces();
       return name?.endsWith(' between') === true && this.text[this.position] === '(' ? name : undefined;

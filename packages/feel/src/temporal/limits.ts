@@ -7,8 +7,8 @@ export const MAX_CACHED_ZONES = 640;
 export const MAX_CACHED_YEARS_PER_ZONE = 128;
 
 /**
- * Looking up a time zone's rules for a year costs evaluation steps, but only once per year and budget. This is how many such
- * years a budget remembers. The first `FREE_YEARS_PER_BUDGET` lookups cost nothing.
+ * The maximum number of time zone lookups that one evaluation budget remembers. Looking up a zone's rules for a year costs
+ * evaluation steps, unless the budget remembers that lookup. The first `FREE_YEARS_PER_BUDGET` lookups are free.
  */
 export const MAX_YEARS_PER_BUDGET = 10_000;
 export const FREE_YEARS_PER_BUDGET = 4;

@@ -15,7 +15,8 @@ export function offsetText(offsetSeconds: number): string {
 }
 
 /**
- * The accepted formats of an offset. They differ between date and time texts, the part after `@`, and `date and time(x, zone)`.
+ * The accepted syntax of a UTC offset. It depends on where the offset appears: in a date or time string, after the `@` of such a
+ * string, or as the zone in `date and time(x, zone)`.
  */
 export type OffsetForm = 'hh:mm' | 'hh:mm[:ss]' | 'any';
 

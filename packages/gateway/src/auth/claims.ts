@@ -69,8 +69,8 @@ export function isMarkedAsPerson(claims: object): boolean {
 }
 
 /**
- * Whether the token's subject is somebody other than its client. In a client's own token, the subject is the client id (RFC 9068,
- * §2.2), `<client>@clients` (Auth0), or a service account (Keycloak).
+ * Whether the token's subject is a person or other party, and not the OAuth client itself. A token for the client itself has one
+ * of these subjects: the client id (RFC 9068, §2.2), `<client>@clients` (Auth0), or a service account (Keycloak).
  */
 function hasOwnSubject(claims: object): boolean {
   const subject = textInClaim(claims, 'sub');

@@ -39,8 +39,8 @@ export class KnownCallers {
   ) {}
 
   /**
-   * Runs `use` once the identity data is available, which it is not right after the start. Call the other methods from within
-   * `use`.
+   * Runs `use` once the identity data is available. Right after the gateway's start, that data has yet to be loaded. Call the
+   * other methods from within `use`.
    */
   whenAvailable<Result>(use: () => Result | Promise<Result>): Result | Promise<Result> {
     return this.directory.data === undefined ? this.whenCurrent(use) : use();

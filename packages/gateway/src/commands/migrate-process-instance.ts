@@ -35,8 +35,8 @@ export interface MigrateProcessInstance extends Referenced {
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
 /**
- * The optional reports of a migration, newest first. During a rolling upgrade, they are dropped in this order until the partition
- * accepts the command.
+ * The flags that request optional reports from a migration, with the most recently introduced flag first. During a rolling
+ * upgrade, they are dropped in this order until the partition accepts the command.
  */
 const REPORTS = [
   'reportsImmediateEvents',

@@ -32,7 +32,10 @@ export interface ConnectionSpreaderOptions extends ListenAddress {
   readonly runtime: Runtime;
 }
 
-/** @throws Error if the address cannot be bound */
+/**
+ * Listens on the address, and passes each new connection to the gateway that has the fewest.
+ * @throws Error if the address cannot be bound
+ */
 export async function spreadConnections(options: ConnectionSpreaderOptions): Promise<ConnectionSpreader> {
   const { host, maxConnections, logger, runtime } = options;
   const tooMany = new RefusalLog(logger, 'A connection was refused: there are too many', runtime);

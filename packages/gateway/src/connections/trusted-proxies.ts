@@ -25,7 +25,10 @@ export class TrustedProxies {
   /** The address ranges of the trusted proxies; undefined if no proxy is trusted. */
   readonly #ranges: BlockList | undefined;
 
-  /** @throws RangeError for an entry that is neither an address nor a range such as `10.0.0.0/8` */
+  /**
+   * Creates the list of trusted proxies from the settings.
+   * @throws RangeError for an entry that is neither an address nor a range such as `10.0.0.0/8`
+   */
   static of({ trustedProxies = [] }: { readonly trustedProxies?: readonly string[] }): TrustedProxies {
     return new TrustedProxies(trustedProxies);
   }

@@ -11,8 +11,7 @@ import { type PollRequest, scopeIdOf } from './poll.js';
 import { ScopeMap } from './scope-map.js';
 
 /**
- * Which jobs the open polls and streams for one kind of job can currently take: all, all except jobs on their last attempt, or
- * none.
+ * Which jobs of one kind the waiting workers can take at present: all jobs, only those that are not on their last retry, or none.
  */
 export type Demand = 'all' | 'no-last-attempts' | 'none';
 

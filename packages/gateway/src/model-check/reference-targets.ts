@@ -16,7 +16,10 @@ const KIND_NAMES: Readonly<Record<ReferenceKind, string>> = {
 export class ReferenceTargets {
   /** The version tags of each target, by the target's name. An empty string stands for a version without a tag. */
   readonly #versionTags = new Map<string, string[]>();
-  /** The targets in rejected files. References to them are not reported, because the file already has its own error. */
+  /**
+   * The processes, decisions and other reference targets that are defined in invalid files. A reference to one of them is not
+   * reported as unresolved, because its file already has an error.
+   */
   readonly #rejected = new Set<string>();
 
   constructor(models: readonly ReadModel[]) {

@@ -44,8 +44,8 @@ export class People {
   readonly #retentionMs: number;
   readonly #seenTokens = new BoundedMap<string, true>(MAX_VERIFIED_TOKENS);
   /**
-   * The sign-ins that still have to be compared with the directory and written: each person's latest by browser and latest by
-   * bearer token.
+   * The sign-ins that have yet to be compared with the directory of people and stored. For each person, it has the latest browser
+   * sign-in and the latest bearer token.
    */
   readonly #pending = new BoundedMap<string, ProviderSignIn>(MAX_PENDING_SIGN_INS);
   #directory: PeopleDirectory | undefined;
@@ -182,9 +182,9 @@ export class People {
    */
   #supersedes(person: PersonValue, stored: PersonValue): boolean {
     const laterMs = person.signedInAt - stored.signedInAt;
-    // A person's entry expires a retention period after the stored sign-in time, so that time is renewed once a fraction of the
-    // period has passed. The period used here is capped. Otherwise, if a very long retention were shortened later, active people
-    // would expire at once.
+    // A person's entry expires one retention period after its stored sign-in time. That time is therefore renewed once a fraction
+    // of the period has passed. The period is capped here, so that the time is renewed often even with a very long retention.
+    // Otherwise, shortening the retention would make active people expire at once.
     const periodMs = Math.min(this.#retentionMs, DEFAULT_PEOPLE_RETENTION_MS);
     if (laterMs >= periodMs * PERSON_RENEWAL_SHARE) return true;
     return laterMs >= 0 && !isDeepStrictEqual({ ...person, signedInAt: 0 }, { ...stored, signedInAt: 0 });

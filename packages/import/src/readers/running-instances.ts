@@ -27,8 +27,8 @@ export interface RunningElement {
   readonly key: Key;
   readonly processInstanceKey: Key;
   /**
-   * The element instance's own entry. It is undefined while the source has mentioned the element only as the owner of other
-   * entries.
+   * The import entry of the element instance itself. It is undefined if only the element's jobs, variables or other entries have
+   * been read so far.
    */
   instance: ImportedElementInstance | undefined;
   /**
@@ -46,8 +46,8 @@ export interface RunningElement {
    */
   restoringBatch?: number;
   /**
-   * Set if a restart of the process instance may have activated the element. `batch` is the position of the restart's command,
-   * and is removed once later records show that the element has progressed.
+   * Set if the element may have been activated by a restart of the process instance. `batch` is the log position of the restart
+   * command. That property is removed once later records show that the element has progressed.
    */
   restored?: { batch?: number; position: number; hasChild: boolean };
   /**
@@ -283,7 +283,10 @@ export function formKeyOf({ type, value }: InstanceEntry): Key {
   return partitionOfKey(formKey) > 0 ? formKey : NO_KEY;
 }
 
-/** Empty element paths. The engine derives the real paths from the scopes. */
+/**
+ * Empty values for the element path fields of an element instance or an incident. The engine derives the real paths from the
+ * enclosing scopes.
+ */
 export const NO_PATHS = {
   elementInstancePath: [],
   processDefinitionPath: [],

@@ -71,7 +71,7 @@ export class SearchServer {
             cause,
           });
         }
-        // An address that has never responded is more likely mistyped than down.
+        // There is no retry if the server has never responded, because its address is then probably mistyped.
         if (attempt === MAX_SEARCH_ATTEMPTS || !this.#hasResponded || this.#closing.signal.aborted) {
           throw new UnreadableSource(`${failure} Check the address, and whether it needs http or https.`, {
             cause,

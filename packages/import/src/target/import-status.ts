@@ -30,8 +30,8 @@ export interface ImportState {
 }
 
 /**
- * Builds the id that the server stores in its log. The id includes the counts, so `release` can detect an interrupted import
- * without the bundle.
+ * Builds the import id, which the server stores in its log. The id includes the expected counts. The `release` command can thus
+ * tell that an import was interrupted, without having to read the bundle.
  */
 export function importIdOf(bundleId: string, { resources, hierarchies, messages }: ImportCounts): string {
   return `${bundleId}/${resources}/${hierarchies}/${messages}`;

@@ -59,7 +59,8 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
         return formatStatus([checks.gatewayStarted(), checks.brokerStartup()]);
       case 'readiness':
         return formatStatus([checks.gatewayStarted(), checks.brokerReady()]);
-      // Compose files and Camunda Process Test wait for the group `status` before they send requests (spec 33 §8).
+      // Docker Compose files and Camunda Process Test wait until the health group `status` is up before they send requests (spec
+      // 33 §8).
       case 'status':
         return formatStatus([checks.gatewayStarted(), checks.brokerReady(), await brokerHealth(server)]);
       case 'liveness':

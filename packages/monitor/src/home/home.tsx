@@ -63,7 +63,7 @@ export function Home() {
   ) {
     return <FirstStart definition={definitions.items.at(-1)} />;
   }
-  // An instance counts here even if its incident is in a called process that the person may not read.
+  // This total includes instances whose incident is in a called process, even if the user may not read that process.
   const blocked = processes?.reduce((sum, process) => sum + process.activeInstancesWithIncidentCount, 0);
   const isQuiet =
     problems !== undefined &&

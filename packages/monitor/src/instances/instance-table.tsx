@@ -110,7 +110,7 @@ export function InstanceTable({
     visible.first === 0 && visible.seenEnd > 0 ? reasonsFor(visible.seenEnd) : reasonsOf.current;
   const places = useWaitStates(shown.rows, visible, [...(wider?.reasons ?? []), ...(exact?.reasons ?? [])]);
   const hasCases = shown.rows.some(({ caseName }) => caseName !== null);
-  // The server cannot sort by case name, so that column is sortable only if the case names are business IDs.
+  // The server cannot sort by an instance's display name, so that column is sortable only if all display names are business IDs.
   const isSortableByCase =
     order.field === 'businessId' || shown.rows.every(({ caseName, businessId }) => caseName === businessId);
   const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
@@ -132,7 +132,8 @@ export function InstanceTable({
   const isKnown = found.rows !== undefined && (total > 0 || !found.isWiderPending);
   const count = chosen === 'all' ? exactTotal : chosen.size;
   const processId = within.processDefinitionId;
-  // A search in case names cannot be expressed as a REST filter, so a batch operation gets the keys that were found.
+  // A search in the display names of instances cannot be expressed as a REST filter. For such a search, a batch operation is
+  // given the keys of the instances that were found.
   const foundKeys = exact === undefined ? [] : exact.caseSearch?.processInstanceKeys;
   const all =
     foundKeys === undefined

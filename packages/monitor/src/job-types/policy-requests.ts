@@ -11,8 +11,8 @@ import type { Needs } from '../sign-in/permissions.js';
 export const POLICIES_PATH = '/grevy/job-policies';
 
 /**
- * Loads all job policies, and reloads them when they may have changed. The server announces a policy change with a notification
- * in which `hasAllDefinitions` is false, so every such notification causes a reload.
+ * Loads all job policies, and reloads them when they may have changed. The server has no specific notification for a policy
+ * change, but sends one with `hasAllDefinitions: false`. So every such notification causes a reload.
  */
 export function useJobPolicies(): QueryState<readonly JobPolicy[]> {
   return useQuery(

@@ -1,7 +1,4 @@
-/**
- * A hook that loads messages and subscriptions, including the messages that almost matched a subscription, and keeps them up to
- * date.
- */
+/** A hook that loads messages and subscriptions, and keeps them up to date. */
 import type { MessageOverview } from '@grevy/api';
 import { post } from '../server/request.js';
 import { anyChange, type QueryState, useQuery } from '../server/use-query.js';

@@ -92,8 +92,8 @@ function Page({
 const OPEN_DIAGRAMS = 5;
 
 /**
- * The table of counts for each process. Processes with problems come first, so their row index is also the index of their section
- * below.
+ * The table of counts for each process. A process with problems links to its section further down the page. Such processes come
+ * first, so the row's index is also the section's index.
  */
 function Counts({ processes }: { readonly processes: readonly ShadowProcess[] }) {
   const columns = Object.entries(COLUMNS) as [keyof typeof COLUMNS, string][];

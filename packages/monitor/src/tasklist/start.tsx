@@ -38,7 +38,7 @@ export function StartPage({ person, processId, tenantId }: StartPageProps) {
     .sort((one, other) => processNameOf(one).localeCompare(processNameOf(other)));
   const hasTenants = new Set(all.map((each) => each.tenantId)).size > 1;
   const addressed = addressedAmong(all, processId, tenantId);
-  // An open form keeps its version, whatever is deployed or deleted meanwhile.
+  // A start form that is open keeps showing the same process version, even if versions are deployed or deleted meanwhile.
   const address = JSON.stringify([processId, tenantId]);
   const opened = useRef<{ address: string; process: StartableProcess | undefined }>(undefined);
   if (opened.current?.address !== address || opened.current.process === undefined)

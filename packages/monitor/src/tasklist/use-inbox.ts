@@ -57,7 +57,7 @@ export interface InboxState {
   readonly rejection: Rejection | undefined;
   /** Identifies the current list by its user, view, search, filters, order and page. */
   readonly listId: string;
-  /** Extends the search to older tasks. Undefined if no further step would find more. */
+  /** Extends the search to older tasks. It is undefined if extending the search would find no more tasks. */
   readonly searchOlder: (() => void) | undefined;
 }
 

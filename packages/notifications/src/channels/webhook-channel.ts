@@ -36,8 +36,8 @@ export function webhookChannel(webhook: WebhookChannelSettings, runtime: Runtime
 }
 
 /**
- * Whether the receiver rejects the message as too large. Any other rejection probably applies to all notifications, because they
- * have the same fields.
+ * Whether the receiver has rejected the message as too large. Only that rejection is specific to one notification, because all
+ * notifications have the same fields.
  */
 function isTooLarge({ status, reason }: HttpStatusError): boolean {
   return status === 413 || /(text|message|msg|payload|body)[ _](is )?too[ _](long|large|big)/i.test(reason);

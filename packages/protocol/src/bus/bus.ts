@@ -25,7 +25,10 @@ export interface BrokerTopology {
   readonly partitions: readonly PartitionTopology[];
 }
 
-/** Which partitions take the commands that have no key. Both counts are at most the number of partitions. */
+/**
+ * Which partitions accept commands that no entity key assigns to a partition, such as creating an instance or publishing a
+ * message. Both counts are at most the number of partitions.
+ */
 export interface Routing {
   readonly version: number;
   /** Partitions 1 to this count take new process instances. It is raised once new partitions have all definitions. */
@@ -164,8 +167,9 @@ export interface JobStreamSpec {
   /** Whether pushed jobs have their business ids. A broker adds them only on request. */
   readonly fetchesBusinessIds?: boolean | undefined;
   /**
-   * Whether this stream serves a gateway's long polls instead of a streaming worker. The broker then does not activate a job, but
-   * only offers it by pushing its key. The gateway replies whether a waiting poll has sent a command to activate jobs (ADR 28).
+   * Whether this stream serves a gateway's long polls instead of a streaming worker. If so, the broker does not activate a new
+   * job, but only offers it by pushing its key. The gateway answers whether it has sent an activation command for a waiting poll
+   * (ADR 28).
    */
   readonly isPollSubscription?: boolean | undefined;
 }

@@ -1,7 +1,7 @@
 /**
- * Writes the binary form of a batch into one growing buffer. Repeated identifiers and keys are written as references, and
- * positions and timestamps continue from the previous record. Every batch must therefore begin with `reset` or a new writer, and
- * be read from its start by one `BatchReader`.
+ * Writes the binary form of a batch of records into one growing buffer. A record's encoding depends on the earlier records:
+ * repeated identifiers and keys become references, and positions and timestamps are relative. So every batch must begin with
+ * `reset` or a new writer, and one `BatchReader` must read it from its start.
  */
 import { type Key, NO_KEY } from '../key.js';
 import { MIN_SHARED_JSON_LENGTH } from '../limits.js';
@@ -35,7 +35,10 @@ export class BatchWriter {
   readonly #identifiers = new Map<string, number>();
   readonly #recentKeys = new Float64Array(RECENT_KEYS).fill(NO_KEY);
 
-  /** @param capacity the initial size of the buffer in bytes; the buffer grows as needed */
+  /**
+   * Creates a writer.
+   * @param capacity the initial size of the buffer in bytes; the buffer grows as needed
+   */
   constructor(capacity = USUAL_CAPACITY) {
     this.#buffer = new Uint8Array(capacity);
   }

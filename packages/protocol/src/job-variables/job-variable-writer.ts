@@ -62,8 +62,8 @@ export class JobVariableWriter {
         copied = end;
         this.#omittedLength += end - start;
       } else if (recordType === 'EVENT') {
-        // A large value is stored once with a marker, and later records refer to it. Only events get the marker. A rejection is a
-        // copy of its command, so a marker in a command could appear in the log twice.
+        // A large value is stored once with a marker, and later records refer to that marker. Only events get a marker. A marker
+        // in a command could appear in the log twice, because a rejection is a copy of its command.
         stored += `${variables.slice(copied, start)}${DEFINITION}${scopeText(scopeKey, job)}:`;
         copied = start;
         this.#recent.set(scopeKey, name, variables.slice(start, end) as JsonText, position);

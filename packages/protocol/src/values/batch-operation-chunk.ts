@@ -27,7 +27,10 @@ export type BatchOperationItem = Infer<typeof batchOperationItem>;
 
 export const batchOperationChunk = object((field) => ({
   batchOperationKey: field.key(),
-  /** Chunks are numbered from 1, so that a chunk can safely be sent again when its outcome is unknown. */
+  /**
+   * The number of the chunk, starting at 1. It identifies the chunk, so a chunk whose outcome is unknown can safely be sent
+   * again.
+   */
   chunkNumber: field.int(),
   /** The items of the chunk. CREATED has only the items that belong to the record's partition. */
   items: field.listOf(batchOperationItem),

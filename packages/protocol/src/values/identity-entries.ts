@@ -99,16 +99,16 @@ export const identitySetup = object((field) => ({
    * them only the first time that the partition sees this token.
    */
   restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
-  /** In REMEMBERED, the IDs of the initial entries that must not be created again. */
+  /** In a REMEMBERED event, the IDs of the configured initial entries (users, roles and so on) that must not be created again. */
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
   /**
-   * Whether the APPLY command grants the predefined role `starter`. Setting this flag makes the command require a higher feature
-   * level, because a leader of version 1.1 would store the role without its permissions.
+   * Whether the APPLY command grants the predefined role `starter`. A command with this flag is accepted only once all brokers
+   * support it, because a leader of version 1.1 would store the role without its permissions.
    */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
   /**
-   * Whether the APPLY command grants the predefined role `support`. Setting this flag makes the command require a higher feature
-   * level, because a leader of version 1.5 does not know that role.
+   * Whether the APPLY command grants the predefined role `support`. A command with this flag is accepted only once all brokers
+   * support it, because a leader of version 1.5 does not know that role.
    */
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
 }));

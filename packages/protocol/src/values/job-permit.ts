@@ -21,7 +21,7 @@ const reportedActivations = object((field) => ({ reportedMs: field.long(), count
 
 /** The coordinating partition's record of the job permits of one job policy. */
 export const permitLedger = object((field) => ({
-  /** The balance of each partition, in the order in which the partitions get their next permit. */
+  /** The permit balance of each partition. The partitions are listed in the order in which they get their next job permit. */
   balances: field.listOf(permitBalance),
   /**
    * Whether every partition has reported its active jobs to the coordinator. A partition that is added later need not report

@@ -47,8 +47,8 @@ export const schedule = object((field) => ({
   cursorKey: field.key(NO_KEY),
   entries: field.listOf(scheduleEntry),
   /**
-   * The start timers of one process. Only a query for a single `bpmnProcessId` fills this field, the fields after it and
-   * `pausedElementIds`. Such a query leaves `entries` empty.
+   * The start timers of one process. A query for a single `bpmnProcessId` fills this field, all fields below it, and
+   * `pausedElementIds`. It leaves `entries` empty. Other queries do not fill these fields.
    */
   timers: field.listOf(timer, STORED_ONLY_SINCE_1_4),
   /** The MD5 of the latest version's file in hexadecimal; empty if the process is not deployed. */

@@ -9,13 +9,22 @@ import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
 
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 
-/** The reserved action of an UPDATE that also removes the assignee, so that `assigning` listeners run too (ADR 205). */
+/**
+ * The reserved `action` of an UPDATE command that offers a task to a group. Such an update also removes the assignee, so the
+ * task's `assigning` listeners run too (ADR 205).
+ */
 export const GROUP_ASSIGNMENT_ACTION = 'grevy:group-assignment';
 
-/** The action with which a migration gives an open task the people and dates of the new definition (ADR 135). */
+/**
+ * The `action` of the update that a migration makes to an open user task. That update sets the assignee, candidates and dates
+ * from the new process definition (ADR 135).
+ */
 export const MIGRATION_ACTION = 'grevy:migration';
 
-/** The action of the USER_TASK UPDATED with which an upgraded partition replaces the names of groups by their IDs (ADR 137). */
+/**
+ * The `action` of a USER_TASK UPDATED event that replaces the names of candidate groups with their IDs. A partition writes these
+ * events after an upgrade (ADR 137).
+ */
 export const RESOLVE_GROUP_NAMES_ACTION = 'resolveGroupNames';
 
 /**
@@ -65,8 +74,8 @@ export const userTask = object((field) => ({
   /** The tags of the process instance. */
   tags: field.identifiers(),
   /**
-   * In a COMPLETE command, the values that the user saw masked and that the form submits unchanged, by JSON Pointer.
-   * `maskedVariables` lists the names of the variables that are masked for that user (ADR 139).
+   * The masked values that the user has submitted unchanged in a form, keyed by JSON Pointer. It is set in a COMPLETE command.
+   * The next field lists the names of the variables that are masked for that user (ADR 139).
    */
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),

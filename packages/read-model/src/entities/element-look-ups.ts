@@ -10,8 +10,8 @@ import { PLACE } from './shared-fields.js';
 const FIELDS = ['elementId', 'processDefinitionId', 'processDefinitionKey'] as const;
 
 /**
- * Returns SQL builders for filters by element ID and process definition. They keep SQLite from using the index on `element` when
- * another filter already limits the search to the open rows, which have a partial index.
+ * Returns SQL builders for filters by element ID and process definition. If another filter limits the search to rows that have
+ * not ended, the builders make SQLite use the partial index of those rows instead of the index on `element`.
  * @param isOfOpenRows whether a filter matches only rows of that partial index
  */
 export function elementLookUps(isOfOpenRows: (filter: Filter) => boolean): Readonly<Record<string, LookUp>> {
@@ -25,7 +25,7 @@ export function elementLookUps(isOfOpenRows: (filter: Filter) => boolean): Reado
   return Object.fromEntries(FIELDS.map((name) => [name, lookUpOf(name)]));
 }
 
-/** Whether a filter asks for certain values of a field, and all of them pass the test. */
+/** Whether the filter requires the field `name` to equal one of some values, and `test` is true for all of those values. */
 export function asksOnlyFor(filter: Filter, name: string, test: (value: string) => boolean): boolean {
   if (filter.kind !== 'field' || filter.field !== name) return false;
   const { operator, value } = filter.comparison;

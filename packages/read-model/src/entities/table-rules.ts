@@ -18,8 +18,9 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
     unused: {
       id: 'id',
       condition: 'true',
-      // The tables that are scanned to find out whether an actor is still in use. `variables` must come before `formerValues`: an
-      // update moves the reference from the first to the second, so a scan in the other order could miss it.
+      // The tables that are scanned to find out whether any row still refers to an actor (a user or client). Updating a variable
+      // moves its reference from `variables` to `formerValues`. They must be scanned in this order, or the scan could miss a
+      // reference that moves meanwhile.
       references: ['commands', 'auditLog', 'variables', 'formerValues'].map((table) => [table, 'actor']),
     },
   },

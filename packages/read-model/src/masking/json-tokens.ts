@@ -11,7 +11,10 @@ export function propertyNamesIn(json: string): readonly string[] {
   );
 }
 
-/** The numbers and strings in a JSON text; strings both with and without their escapes, as messages quote either. */
+/**
+ * Returns the numbers and strings in a JSON text. A string with escape sequences is returned both escaped and unescaped, because
+ * an error message may quote either form.
+ */
 export function scalarsIn(json: string): readonly string[] {
   return [...json.matchAll(JSON_TOKEN)].flatMap(([token, escaped, colon]) => {
     if (escaped === undefined) return [token];
@@ -79,7 +82,7 @@ export function unescaped(escaped: string): string {
   try {
     return JSON.parse(`"${escaped}"`) as string;
   } catch {
-    // The value was cut off within an escape.
+    // The string was truncated in the middle of an escape sequence, so it is returned as it is.
     return escaped;
   }
 }

@@ -49,9 +49,9 @@ export class Masking {
 
   /** Hides in each item the masked values of the item's own process instance. */
   async ofEach<Item>(items: readonly Item[], instanceOf: (item: Item) => unknown): Promise<readonly Item[]> {
-    // Masking takes two passes. The first hides every occurrence of a masked value, and notes the few instances in which one
-    // occurs. For those instances, the second pass also loads the texts that contain a masked value only by coincidence, and
-    // masks their items again so that these texts stay visible.
+    // Masking takes two passes. The first pass hides every occurrence of a masked value, and notes the few instances that had
+    // one. The second pass repeats this for those instances with more data: it also knows which texts contain a masked value only
+    // by coincidence, and leaves those texts visible.
     const repeated = new Set<MaskedValues>();
     const masks = masksOf(await this.#valuesOf(items.map(instanceOf), true), (mask) => repeated.add(mask));
     const shown = items.map((item) => ({
@@ -117,7 +117,8 @@ function masksOf(
   found: readonly (InstanceMask & { readonly processInstanceKey: string })[],
   onRepetition?: (mask: MaskedValues) => void,
 ): ReadonlyMap<unknown, MaskedValues> {
-  // Equal masks are built once, because the instances that one caller has started usually share their values, which may be many.
+  // Instances with the same masked values share one mask, because a mask with many values is costly to build. Instances that were
+  // called by the same parent usually have the same values.
   const built = new Map<string, MaskedValues>();
   const byInstance = new Map<unknown, MaskedValues>();
   for (const { processInstanceKey, values, independentTexts = [], sentences, isTooLarge } of found) {

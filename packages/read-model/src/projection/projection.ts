@@ -95,7 +95,10 @@ export class Projection {
     return this.#writers.tables;
   }
 
-  /** Whether records before the oldest record of the log are missing, or restoring them was interrupted. */
+  /**
+   * Whether the read model has a gap that the log cannot fill. That is the case if it needs records from before `firstPosition`,
+   * where the log begins, or if an earlier restore was interrupted.
+   */
   lacks(firstPosition: number): boolean {
     return this.#isRestoring || firstPosition > this.#position + 1;
   }
@@ -129,8 +132,8 @@ export class Projection {
   /** Applies the next record. A record that was applied before is ignored. */
   apply(record: AnyRecord): void {
     if (record.position <= this.#position) return;
-    // A new partition stores its progress row before it looks up any id. The cleanup of unused ids waits only for partitions that
-    // have such a row, so it could otherwise remove an id that this partition is about to use.
+    // A new partition stores its progress row before it looks up the id of any name. The cleanup that deletes unused ids waits
+    // only for partitions that have such a row. Without the row, it could delete an id that this partition is about to use.
     if (this.#position === 0) this.#storeProgress(this.#purgeId, 0);
     if (record.valueType === 'PURGE' && record.intent === 'PURGED') {
       this.purge({ changeId: record.value.changeId, key: record.key });

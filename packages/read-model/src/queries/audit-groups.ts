@@ -22,14 +22,20 @@ import { commandAt, readableCommands } from './command-log.js';
 import type { QueryDefinition } from './query-definition.js';
 
 export interface AuditGroupsQuery {
-  /** Which changes are listed: commands for instances and resources, all other failures, or all other successful changes. */
+  /**
+   * Which changes to list. `commands` are the commands for instances and resources. All other changes are listed under `failures`
+   * if they failed, and under `administration` if they succeeded.
+   */
   readonly source: 'commands' | 'failures' | 'administration';
   readonly actorId: string | undefined;
   readonly processDefinitionId: string | undefined;
   readonly from: string | undefined;
   readonly to: string | undefined;
   readonly limit: number;
-  /** Limits the search to this many of the newest audit entries. No index covers the failures, so all entries have to be read. */
+  /**
+   * Limits the search to this many of the newest audit entries. Without a limit, a search for failed commands would read the
+   * whole audit log, because no index covers them.
+   */
   readonly newest?: number | undefined;
 }
 
@@ -79,8 +85,9 @@ const IS_OF_SETTINGS = `coalesce(instance, resource, deployment) IS NULL
   AND entityType IN (${ADMINISTERED.map((type) => AUDITED_ENTITIES.indexOf(type)).join(', ')})`;
 const IS_START = `entityType = ${AUDITED_ENTITIES.indexOf('PROCESS_INSTANCE')} AND operationType = ${AUDITED_OPERATIONS.indexOf('CREATE')}`;
 /**
- * The SQL condition for the audit entries of process instances whose history has been removed. Their commands are gone too, so
- * these entries are listed instead. Entries about user tasks and about completions are left out as routine work.
+ * The SQL condition for the audit entries of process instances whose history has been removed. The rows of their commands were
+ * removed too, so the audit entries are listed in their place. Entries about user tasks and completions are routine, and are left
+ * out.
  */
 const IS_OF_REMOVED_INSTANCE = `userTask IS NULL AND operationType <> ${AUDITED_OPERATIONS.indexOf('COMPLETE')}
   AND instance IN (SELECT instance FROM auditedInstances)`;
@@ -128,7 +135,8 @@ function auditGroups(database: Database, query: AuditGroupsQuery, access: Access
     source === 'commands'
       ? commandAt(database, Math.floor(key / KEYS_PER_PARTITION), key % KEYS_PER_PARTITION)
       : null;
-  // The groups beyond the limit are returned too, because merging the shards may add them to a group that is within the limit.
+  // The groups beyond the limit are returned too. When the results of the shards are merged, such a group may be part of a group
+  // that is within the limit.
   const found = groups
     .all()
     .map((group, index) => ({ ...group, command: index < limit ? commandOf(group) : null }));

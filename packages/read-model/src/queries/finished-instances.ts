@@ -31,7 +31,10 @@ export const FINISHED_INSTANCES: QueryDefinition<FinishedInstancesQuery, readonl
   mask: hasNoValues,
 };
 
-/** Processes without finished instances are left out. The others come in the order of their first deployment. */
+/**
+ * Returns how many instances of each process have ended recently. Processes without such instances are left out. The results are
+ * in the order of the processes' first deployment.
+ */
 export function finishedInstances(
   database: Database,
   { until }: FinishedInstancesQuery,

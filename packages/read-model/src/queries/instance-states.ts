@@ -35,7 +35,7 @@ interface InstanceRow {
 type StoredVariable = readonly [name: string, element: number | null, text: string];
 type Value = InstanceGroup['values'][number];
 
-/** Variables with the same name, scope and types have the same id. */
+/** The types of a variable's values. Variables that have the same name, scope and types share one `id`. */
 interface TypedVariable {
   readonly id: number;
   readonly values: readonly Value[];

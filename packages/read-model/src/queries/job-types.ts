@@ -50,8 +50,8 @@ interface JobTypeRow {
   readonly failed: number;
   readonly backingOff: number;
   /**
-   * Whether different job policies apply to different jobs of the type: 1 if they may, 0 if the same policies apply to all, and
-   * null if no policy restricts the type.
+   * 1 if the jobs of this type may be subject to different job policies, 0 if all are subject to the same policies, and null if
+   * no policy restricts the type.
    */
   readonly policiesDiffer: number | null;
   readonly oldestMs: number | null;
@@ -68,8 +68,8 @@ export function jobTypes(
   access: Access,
 ): readonly OpenJobs[] {
   const permitted = processCondition(database, (column) => ofInstance(ofProcess(column)), access);
-  // The jobs of suspended instances do not count as waiting. The index of jobs does not contain their instance, so this costly
-  // check is added only if at least one instance is suspended.
+  // The jobs of suspended instances do not count as waiting. Checking that is costly, because the index of jobs lacks their
+  // instance. So the check is added only if at least one instance is suspended.
   const hasSuspended = database.prepare(`SELECT 1 FROM ${SUSPENDED_KEYS} LIMIT 1`).get() !== undefined;
   const visible = hasSuspended
     ? { ...permitted, sql: `(phase IN (1, 3) OR ${IS_UNSUSPENDED_JOB}) AND ${permitted.sql}` }

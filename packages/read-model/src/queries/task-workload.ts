@@ -53,7 +53,10 @@ export const TASK_WORKLOAD: QueryDefinition<TaskWorkloadQuery, WorkloadCounts> =
   }),
 };
 
-/** Adds up two task counts for the same candidate group and assignee. The result refers to the oldest task of both. */
+/**
+ * Adds up two task counts for the same candidate group and assignee. The details of the oldest task are taken from the count that
+ * has the older one.
+ */
 export function joinShares(one: WorkloadShare, other: WorkloadShare): WorkloadShare {
   const isOlder = compareTexts(other.oldestCreationDate, one.oldestCreationDate) < 0;
   return { ...(isOlder ? other : one), open: one.open + other.open, overdue: one.overdue + other.overdue };

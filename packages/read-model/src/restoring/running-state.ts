@@ -56,7 +56,10 @@ export interface RunningState {
   /** The last purge, with the position of the command that has deleted the state. Absent if there was no purge. */
   readonly purge?: Purge & { readonly commandPosition: number };
   readonly processes: Iterable<StateEntry<'PROCESS'>>;
-  /** One entry for each definition and each partition on which it drains. */
+  /**
+   * The deleted process definitions that wait for their last instances to end. There is one entry for each definition and
+   * partition.
+   */
   readonly drainingDefinitions: readonly ValueOf<'PROCESS_DRAINING'>[];
   readonly decisionRequirements: Iterable<StateEntry<'DECISION_REQUIREMENTS'>>;
   readonly decisions: Iterable<StateEntry<'DECISION'>>;
@@ -83,6 +86,6 @@ export interface RunningState {
   readonly messageSubscriptions: StateEntries<StateEntry<'PROCESS_MESSAGE_SUBSCRIPTION'>>;
   readonly messageStartEventSubscriptions: StateEntries<StateEntry<'MESSAGE_START_EVENT_SUBSCRIPTION'>>;
   readonly batchOperations: Iterable<RunningBatchOperation>;
-  /** The latest deletions, whether the read model has seen them or not. */
+  /** The most recent deletions of history. The read model may already have applied some of them. */
   readonly historyDeletions: Iterable<ValueOf<'HISTORY_DELETION'>>;
 }

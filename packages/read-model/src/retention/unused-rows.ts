@@ -79,8 +79,8 @@ function* removeDeletedFiles(
 }
 
 /**
- * Part of a mark-and-sweep cleanup: removes the deletion mark from the rows that another row still refers to. The referring rows
- * that earlier sweeps have found are checked first, which usually avoids scanning a large table.
+ * Removes the deletion mark from the rows that are still referenced, as part of a mark-and-sweep cleanup. It first checks the
+ * references that earlier sweeps have found. That usually avoids scanning a large table for references.
  */
 function* unmarkReferenced(tables: Tables, table: string, { references = [] }: UnusedRule): Pass {
   const { database, statements } = tables;
@@ -154,7 +154,7 @@ function* inPages(
   const next = statements.prepared<SqlRow>(`SELECT ${key} ${rest} LIMIT 1 OFFSET ${ROWS_PER_CLEANUP}`);
   let from: readonly SqlValue[] = keyColumns.map(() => Number.MIN_SAFE_INTEGER);
   while (from.length > 0) {
-    // This read loads the page from the disk before the write lock is taken.
+    // This read only warms the cache, so that the rows are not loaded from the disk while the write lock is held.
     next.get(...from);
     // The two statements process one page and find where the next page begins. They share a transaction, because deleting a row
     // between them would shift that beginning, and rows would be skipped.

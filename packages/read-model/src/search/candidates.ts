@@ -14,8 +14,8 @@ export interface Plan {
   /** The rows that can still be results of the search. A further condition only has to be correct for these rows. */
   readonly candidates: Candidates;
   /**
-   * Whether the search should start from the index of the related rows (such as variables) even if many of them match. If false,
-   * it starts there only if few match. Either way, it tests the candidate rows one by one instead if that is cheaper.
+   * Whether the search should first look up the matching related rows, such as variables, even if there are many. If false, it
+   * looks them up first only if there are few. In both cases it tests the candidate rows one by one instead if that is cheaper.
    */
   readonly isLookingUp: boolean;
 }
@@ -60,7 +60,10 @@ export function triesManyRows({ triesRows, hasFewCandidates }: Condition): boole
   return triesRows === true && hasFewCandidates !== true;
 }
 
-/** Whether a search with this condition has to read every variable of a name to find all its matches. */
+/**
+ * Whether a search with this condition must read all variables that have the searched name, because no index can narrow them
+ * down.
+ */
 export function isScan(condition: Condition): boolean {
   return condition.isBroad === true && triesManyRows(condition);
 }

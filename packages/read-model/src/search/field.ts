@@ -4,7 +4,7 @@ import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { QueryError, type Comparison, type Json } from '../query.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 
-/** An expression over the columns of the table, or one over another table that a column refers to. */
+/** The SQL source of a field's value: either an expression over the table's own columns, or a lookup in another table. */
 export type Source = string | Reference;
 
 export interface Reference {
@@ -36,8 +36,8 @@ export interface Condition {
    */
   readonly readsValue?: boolean;
   /**
-   * If the condition needs a variable's full value (`readsValue`), a weaker condition that can be checked with the index of
-   * values alone.
+   * A weaker form of this condition, which needs only the value prefixes in the index `variablesByValue`. It is used if this
+   * condition needs a variable's full value (`readsValue`).
    */
   readonly indexed?: Condition | undefined;
   /**
@@ -46,8 +46,8 @@ export interface Condition {
    */
   readonly isBroad?: boolean;
   /**
-   * Whether the condition compares variables with complete values, and not with a prefix or a range. The index lists the
-   * variables with one such value in the order of their instances.
+   * Whether the condition tests variables for equality with complete values, and not for a prefix or a range. In that case, the
+   * index returns the matches of each value sorted by process instance.
    */
   readonly isWholeValue?: boolean;
   /** Whether a condition on `variables` is a range of the index `numericVariables`. */

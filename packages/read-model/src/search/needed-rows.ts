@@ -46,8 +46,8 @@ export function searchNeededRows(
 }
 
 /**
- * Returns the keys of the process instances that the other search can find. Returns undefined if there are too many, or if they
- * cannot be determined.
+ * Returns the keys of the process instances whose rows match the given search. Returns undefined if there are too many, or if
+ * they cannot be determined.
  */
 function instancesOf(database: Database, { entity, filter }: OtherSearch): readonly string[] | undefined {
   const { table, variablesOf } = entity;

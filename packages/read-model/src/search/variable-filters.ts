@@ -55,8 +55,8 @@ export function variableCondition(
   if (variablesOf === undefined) throw new QueryError('There is no filter by variables here.');
   if (asksForAbsence(filter)) {
     const exists = { ...filter, comparison: { operator: '$exists', value: true } } as const;
-    // A search for a missing variable has to read every candidate anyway, so looking up very many variables first would save
-    // nothing.
+    // A search for instances that lack a variable has to test every candidate row anyway. Looking up very many variables in the
+    // index first would therefore save nothing.
     return not(variableCondition(database, entity, exists, { ...plan, isLookingUp: false }));
   }
   const variables = variablesLike(database, filter);

@@ -75,8 +75,8 @@ export class FileErasure {
   }
 
   /**
-   * Whether the pages may still contain bytes of deleted data. It reads them without the write lock, so that writers are not
-   * blocked while clean pages are read from the disk.
+   * Whether the pages from `first` to `last` may still contain bytes of deleted data. They are read without the write lock, so
+   * that this check does not block writers.
    */
   #mayHaveRemains(first: number, last: number): boolean {
     try {

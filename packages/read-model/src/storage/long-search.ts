@@ -14,7 +14,10 @@ export class LongSearch extends Error {
 /** Signals that the search reads the whole history, and has to be repeated on the thread for scans. */
 export class Scan extends LongSearch {}
 
-/** Only one in this many rows calls back, because a call takes as long as reading several rows. */
+/**
+ * Only one in this many rows calls from SQLite into JavaScript to be counted, because such a call takes as long as reading
+ * several rows.
+ */
 const ROWS_PER_CALL = 64;
 
 const COUNT_ROWS = abortingCall('countRows');
@@ -27,8 +30,8 @@ const COUNT_ROWS = abortingCall('countRows');
 export const IS_READ = `(random() & ${ROWS_PER_CALL - 1} OR ${COUNT_ROWS})`;
 
 /**
- * `IS_PASSED` is an always-true SQL condition that estimates how many index entries a query reads. It calls the counter only for
- * keys that are divisible by this prime. Sampling with `random()` would cost more than reading an entry.
+ * The sampling interval of `IS_PASSED`, an always-true SQL condition that estimates how many index entries a query reads. It
+ * counts only the keys that are divisible by this prime. Sampling with `random()` would cost more than reading an entry.
  */
 const ENTRIES_PER_CALL = 509;
 export const IS_PASSED = `(key % ${ENTRIES_PER_CALL} OR ${COUNT_ROWS})`;
@@ -127,8 +130,8 @@ export function readingAtMost<Result>(rows: number, work: () => Result): Result 
 }
 
 /**
- * Runs the work, or returns undefined if it has to read more than this many rows. If the abandoned work has announced a scan with
- * `expectScan`, that is undone, because the caller may try another query plan.
+ * Runs `work`, but abandons it and returns undefined if it reads more than `rows` rows. Any call of `expectScan` by the abandoned
+ * work is undone, so that it does not affect the next query plan that the caller tries.
  */
 export function withinRows<Result>(rows: number, work: () => Result): Result | undefined {
   const { scanFromRows } = current;

@@ -1,7 +1,7 @@
 /**
- * Splits the two indexes of variable values into blocks, by ordering them by name, block and value (ADR 49). In one large index,
- * each inserted random value changes a different page, which slows down bulk loads. With blocks, inserts fill one small block
- * after another, and a search visits every block. Most database files have only block 0.
+ * Speeds up bulk loads by splitting the two indexes of variable values into blocks (ADR 49). The indexes are ordered by name,
+ * block and value. Without blocks, each inserted value would change a different page of one large index. With blocks, inserts
+ * fill one small block after another, but a search has to visit every block. Most database files have only block 0.
  */
 import { INDEXED_VALUE_LENGTH, MAX_REINDEXED_VARIABLES } from '../limits.js';
 import type { Condition } from '../search/field.js';

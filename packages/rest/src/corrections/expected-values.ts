@@ -53,9 +53,9 @@ export async function editsForEngine(
       return { value: variable.before, path: part.path };
     });
     const masked = stored.find((each) => each.value.isMaskedAt(each.path));
-    // The dry run has skipped this edit because of `ifMissing`, so its expected value could not be checked here, and is dropped.
-    // If the edit applied after all, the engine would compare that value with the unmasked one, and so confirm a guess at a
-    // masked value.
+    // The dry run has skipped this edit because of `ifMissing`, so it is unknown whether the expected value refers to a masked
+    // value. The expected value is therefore dropped. Otherwise the engine might compare it with the real value, and the caller
+    // could use that to guess masked values.
     if (stored.length === 0) return { ...edit, expected: undefined };
     if (masked === undefined) return edit;
     if (!stored.every((each) => looksLike(each.value.textAt(each.path), expected)))

@@ -35,11 +35,17 @@ export function uploadsFor(holder: number, releasedMs: number | null = null): Do
   return { holder, document: UPLOADED_FOR_HOLDER, proof: '', tenantId: '', releasedMs, isErased: 0 };
 }
 
-/** Finds and deletes the documents of cases. Use one object for one request or sweep, because it lists the stores only once. */
+/**
+ * Finds and deletes the documents of process instances. It lists the document stores only once, so create a new object for each
+ * request or cleanup run.
+ */
 export class CaseDocuments {
   #uploads: ReadonlyMap<number, readonly string[]> | undefined;
 
-  /** @param nowMs the current time on the clock by which messages expire */
+  /**
+   * Creates the finder for the documents of process instances and messages.
+   * @param nowMs the current time on the clock by which messages expire
+   */
   constructor(
     private readonly stores: DocumentStores,
     private readonly readModel: ReadModel,
@@ -106,7 +112,7 @@ export class CaseDocuments {
     });
   }
 
-  /** Deletes those of the documents to which nothing refers, and returns their number. */
+  /** Deletes the given documents unless something still refers to them. Returns the number of deleted documents. */
   async deleteUnreferenced(documents: readonly StoredDocument[]): Promise<number> {
     const unreferenced = await this.unreferenced(documents);
     for (const { store, entry } of unreferenced) await store.remove(entry);
@@ -125,7 +131,7 @@ function belongsTo(
   // If the document was uploaded after the referring instance or message was removed, it merely reuses the ID, and is not the
   // document that was referred to.
   if (releasedMs !== null && partsOfName(entry.uploadName).timeMs > releasedMs) return false;
-  // A document with its own expiry date outlives its case, unless the case is erased.
+  // A document with its own expiry date is kept when its process instance is removed, unless that instance is erased.
   if (releasedMs !== null && isErased === 0 && entry.metadata.expiresAt !== null) return false;
   if (document === UPLOADED_FOR_HOLDER) return instanceOf(entry) === holder;
   return proof === digestOf(entry.contentHash) && entry.tenantIds?.includes(tenantId) !== false;

@@ -1,10 +1,10 @@
-/** The ready roles that owners have, as the API shows them (spec 32 §5). */
+/** Lists which predefined ("ready") roles each user, group or other owner has, in the form that the API returns (spec 32 §5). */
 import type { HeldReadyRole } from '@grevy/api';
 import { grantsOfReadyRole, type IdentityData, READY_ROLE_IDS, type RoleAssignment } from '@grevy/identity';
 
 type Holdings = Pick<IdentityData, 'authorizations' | 'roleAssignments'>;
 
-/** Returns one item for each pair of an owner and a ready role. */
+/** Returns one item for each predefined ("ready") role that a user, group or other owner has. */
 export function heldRolesOf({ authorizations, roleAssignments }: Holdings): readonly HeldReadyRole[] {
   const granted = new Set(
     authorizations.flatMap(({ ownerType, ownerId, resourceType, resource, permissionTypes }) =>

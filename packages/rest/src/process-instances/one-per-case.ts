@@ -5,7 +5,10 @@
 import type { Filter, ProcessInstance } from '@grevy/api';
 import { like } from '@grevy/api/compared-values';
 
-/** Returns one key for each case: the root instance if it matches, or else the first matching called instance. */
+/**
+ * Returns one key for each root process instance among the matches: the root's own key if the root matches, or else the key of
+ * its first matching called instance.
+ */
 export function onePerCase(matches: readonly ProcessInstance[], filter: Filter): readonly string[] {
   const chosen = new Map<string, string>();
   for (const { processInstanceKey: key, rootProcessInstanceKey, processDefinitionId } of matches) {
@@ -16,7 +19,8 @@ export function onePerCase(matches: readonly ProcessInstance[], filter: Filter):
 }
 
 /**
- * Returns whether the filter has a bare search value that matches the process ID, which selects all instances of that process.
+ * Returns whether the filter searches for a value in any field, and that value matches the process ID. Such a search selects all
+ * instances of that process.
  */
 function namesProcess(filter: Filter, processId: string): boolean {
   if ('filters' in filter) return filter.filters.some((part) => namesProcess(part, processId));

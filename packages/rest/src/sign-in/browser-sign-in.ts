@@ -111,7 +111,8 @@ export class BrowserSignIn {
     const cookie = await this.method.unseal(sealed);
     if (cookie !== undefined) await this.signOuts.add(sessionIdOf(sealed), cookie.forgetAtMs);
     const location = await cookie?.endAtIssuer?.(browserRequest);
-    // The page navigates to this location itself, because a redirect would only be followed by its `fetch`.
+    // The location is sent with status 204, and the web page navigates to it. A real redirect would only redirect the page's
+    // `fetch` call, and not the browser window.
     if (location !== undefined) response.setHeader('location', location);
     const marker =
       location === undefined ? this.method.reauthenticationCookie?.(browserRequest.address) : undefined;

@@ -12,8 +12,8 @@ export interface BackupRetention {
 }
 
 /**
- * Returns the expired backups. Three backups never expire: the newest complete one, the newest complete scheduled one (the next
- * scheduled time is computed from it), and the last one from which missing history can be restored.
+ * Returns the expired backups. The newest completed backup never expires. Nor does the newest completed scheduled backup, from
+ * which the next scheduled time is computed. Nor does the last backup from which missing history can be restored.
  * @param backups sorted with the newest first
  */
 export function expiredBackups(

@@ -39,8 +39,8 @@ export class CoordinatedBackups implements Backups {
         "Partitions are being added. Take the backup when that is complete; 'grevy cluster status' shows the progress.",
       );
     }
-    // An unreadable manifest blocks only its own backup ID. It does not count as the latest backup, which would block all lower
-    // IDs.
+    // A new backup's ID must be higher than the latest backup's. An unreadable manifest does not count as the latest backup,
+    // because it would then block all lower IDs. It blocks only its own ID.
     const manifests = await this.#manifests();
     const [latest] = backupInfos(
       manifests.filter((each) => each.isUnreadable !== true || each.backupId === backupId),

@@ -13,11 +13,13 @@ import { type BackupSettings, openBackupStore } from './open-backup-store.js';
 export interface SkipOptions {
   readonly backups: BackupSettings | undefined;
   /**
-   * The lowest key counter that the setting `grevy.data.keysAbove` allows. The log may not show it, if the setting was made after
-   * the last record that has survived.
+   * The lowest key counter that the setting `grevy.data.keysAbove` allows. It is passed separately, because the log does not
+   * reflect a setting that was changed after its last surviving record.
    */
   readonly lowestKeyCounter?: number | undefined;
-  /** Whether the server is a restored copy, which only reads the store because that belongs to the original. */
+  /**
+   * Whether the server is a restored copy. A copy only reads the backup store, because that store belongs to the original server.
+   */
   readonly isCopy?: boolean | undefined;
   /** Receives progress messages. */
   readonly report: (text: string) => void;

@@ -13,7 +13,7 @@ export interface ReadModelPiece {
 }
 
 export interface OfferedReadModel extends Progress {
-  /** The size of the file. */
+  /** The size of the read model's database file, in bytes. */
   readonly byteLength: number;
 }
 

@@ -46,8 +46,8 @@ export function restOptions(
 }
 
 /**
- * Returns the API version to report. The REST API is the same for every compatibility setting, so only an explicit older setting
- * lowers the version (ADR 11).
+ * Returns the Camunda version that the REST API reports. It is 8.10, unless `grevy.compatibility` is explicitly set to an older
+ * version. A derived setting does not count, because the REST API is the same for all settings (ADR 11).
  */
 function apiVersion(configuration: Configuration): string {
   const compatibility = SETTINGS['grevy.compatibility'];

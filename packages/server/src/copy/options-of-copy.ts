@@ -24,8 +24,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
   /** A restored copy sends neither notifications nor alerts. */
   notifications: 'off',
   /**
-   * A restored copy makes no backups, and runs neither their schedule nor their retention. It must not even list the backup
-   * store, because that would mark the original server's running backups with the same node ID as failed.
+   * A restored copy makes no backups and deletes none. It must not even list the backup store: it has the same node ID as the
+   * original server, so it would mark that server's running backups as failed.
    */
   backups: 'off',
   /** A restored copy only reads the document stores that it shares with the original: see `documents/shared-storage.ts`. */
@@ -41,8 +41,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
    */
   rest: 'kept',
   /**
-   * A restored copy cannot affect the original's cluster. It always has its own brokers, because a restore rejects streams that
-   * already hold other records.
+   * These parts run as usual in a restored copy, because the copy never shares brokers with the original cluster. A restore
+   * refuses to use NATS streams that already hold other records.
    */
   cluster: 'kept',
   broker: 'kept',

@@ -76,7 +76,10 @@ export function storeGroups(erased: ErasedBroker): ErasureScheduleOptions['group
   ];
 }
 
-/** Returns the stores of one replica. Only the leader's include the log, because it erases the log for all replicas. */
+/**
+ * Returns the stores of one replica from which deleted data must be erased. The log is included only on the leader, which erases
+ * it for all replicas.
+ */
 function replicaStores(partition: PartitionPort, reservedBytes: number): readonly ErasedStore[] {
   const { partitionId, status } = partition;
   const storeOf = (name: 'log' | 'checkpoint'): ErasedStore => ({

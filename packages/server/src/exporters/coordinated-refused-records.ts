@@ -24,8 +24,8 @@ export class CoordinatedRefusedRecords implements RefusedRecordsControl {
   constructor(private readonly brokers: RefusingBrokers) {}
 
   async list(exporterId: string | undefined): Promise<RefusedRecordsReport> {
-    // A refused record that the leader has counted, but that is in no file, is reported as lost. The counts are read before the
-    // files, because a record is written before it is counted. In the other order, a new record could look lost.
+    // A refused record is reported as lost if the leader has counted it but no file contains it. A record is written to its file
+    // before it is counted, so the counts must be read before the files. Otherwise a newly refused record could look lost.
     const counts = await this.#unresolved(exporterId);
     const report = await this.#listFiles(exporterId);
     return report.problems.length > 0 ? report : { ...report, problems: formatLost(counts, report.files) };

@@ -38,8 +38,8 @@ export function registerReadModelMetrics(broker: Broker, readModel: ShownHistory
     'Number of confirmed records that searches do not show yet',
     recordsBehind,
   );
-  // The lag is measured from the time when each partition was last up to date, because the age of its newest record would include
-  // idle time.
+  // For each partition, the last time at which the read model was up to date. The lag is measured from then. The age of the
+  // newest projected record alone would also count the time in which the partition was idle.
   const upToDateAtMs = new Map<number, number>();
   gauge(
     'grevy_read_model_lag_seconds',

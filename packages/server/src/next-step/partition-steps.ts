@@ -26,8 +26,8 @@ export class PartitionSteps {
   readonly #queued: (() => void)[] = [];
   #readsInFlight = 0;
   /**
-   * The log position that the leader reported last. `waits` is the number of clients that had begun to wait when that position
-   * was requested. The position is recent enough for those clients, so they need not ask the leader again.
+   * The log position that the leader reported last. `waits` is the number of clients that had begun to wait before that position
+   * was requested. Those clients can use the position without asking the leader again.
    */
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;
@@ -82,8 +82,8 @@ export class PartitionSteps {
           keys = new Set([request.processInstanceKey, ...Object.keys(result.fingerprints)]);
           for (const key of known) if (!keys.has(key)) this.#changes.unsubscribe(key, wake);
           for (const key of keys) this.#changes.subscribe(key, wake, result.fingerprints[key]);
-          // If the read has revealed a new called instance, read again at once instead of sleeping. That instance may have
-          // changed before it was subscribed to.
+          // If the query has revealed a new called instance, query again at once instead of sleeping. That instance may have
+          // changed before this code subscribed to its changes.
           if ([...keys].every((key) => known.has(key)))
             await sleep(runtime, Math.ceil(timeLeftMs()), woken.signal);
         } catch (error) {

@@ -29,8 +29,9 @@ export class RetentionProblems {
   constructor(private readonly options: RetentionProblemsOptions) {}
 
   /**
-   * Returns the problems of the retention settings. If a setting has matched no process, it first checks again, because that
-   * process may have been deployed since. It waits only briefly for that check, so that the broker's report is not delayed.
+   * Returns the problems of the retention settings. If a setting matched no process at the last check, the check is repeated
+   * first, because the process may have been deployed since. The wait for that check is short, so that the broker's report is not
+   * delayed.
    */
   async list(): Promise<readonly ServerProblem[]> {
     if (this.#mismatches?.length !== 0) {

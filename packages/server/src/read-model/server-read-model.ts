@@ -31,8 +31,8 @@ export interface ServerReadModel extends PartitionCompanion {
   /** Returns the progress of this broker's read models. */
   progress(): Promise<readonly Progress[]>;
   /**
-   * Returns the history that this broker's read models lack, unless its loss is accepted or another replica is being asked for
-   * it.
+   * Returns the periods of history that this broker's read models lack. It omits a period if an operator has accepted its loss,
+   * or if it is being fetched from another replica.
    */
   missingHistory(): readonly MissingHistory[];
   /** Accepts the loss of the history that these partitions currently lack, so that it is no longer reported. */

@@ -21,8 +21,8 @@ export function scrubbedHistory(
 
 /**
  * Wraps a read model file for the scrubber, which checks files for damage. The scrubber saves its progress under the returned ID,
- * so the ID must change whenever that progress becomes invalid. It therefore includes the schema revision, and the exporter's ID,
- * which changes if an older copy overwrites the file.
+ * so the ID must change whenever that progress becomes invalid. The ID therefore includes the schema revision and the exporter's
+ * ID. The latter changes if an older copy overwrites the file.
  */
 function partOf(started: HistoryFile): ScrubbedPart {
   return {

@@ -13,8 +13,8 @@ export function rowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<R
 }
 
 /**
- * Returns the rows of a table from the replayed state. Step generators use this, because they must not read the leaders (see
- * `Product.replayedStateOf`).
+ * Returns the rows of a table from a state that was replayed from the logs. The generators of scenario steps use this, because
+ * they must not read a leader's own state (see `Product.replayedStateOf`).
  */
 export function replayedRowsOf<Row>(product: Product, tableOf: TableOf<Row>): KeyedRow<Row>[] {
   return product.partitionIds.flatMap((id) => rowsIn(product.replayedStateOf(id), tableOf));

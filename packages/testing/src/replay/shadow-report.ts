@@ -24,7 +24,10 @@ export interface ShadowCounts {
   readonly incomplete: number;
   /** The number of `alike` instances that have not ended, and so match only up to now. */
   readonly running: number;
-  /** The number of `alike` instances for which a result of `now()`, `uuid()` or similar was taken from the records. */
+  /**
+   * The number of matching instances in which the replay reused a recorded result of a non-deterministic function, such as
+   * `now()` or `uuid()`.
+   */
   readonly withRecordedResults: number;
 }
 

@@ -64,8 +64,8 @@ export class CaseSearch {
       met.every((each) => resultOf(each) === true) && isWanted(resultOf, values);
     const usual = this.#search(isFound, () => 'usual');
     if (typeof usual !== 'string') return usual;
-    // The second search also tries null, but not for the variables that the conditions need in order to be true. A null operand
-    // does not short-circuit an `and`, so trying null for each of them would take exponential time.
+    // The second search also tries null as a value. It does not do so for variables that must be non-null for the conditions to
+    // be true. A null operand does not short-circuit an `and`, so trying null for each of them would take exponential time.
     const required = new Set(met.flatMap(({ node }) => requiredPathsOf(node)));
     return this.#search(isFound, (path) => (required.has(path) ? 'usual' : 'all'));
   }

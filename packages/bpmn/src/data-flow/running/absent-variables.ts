@@ -30,8 +30,8 @@ function isStricter(need: Need, old: Need): boolean {
 }
 
 /**
- * Whether a running instance will lack a variable that it needs after the release. It takes into account that open tasks keep
- * their old form and called instances their old version, so these still write their old variables.
+ * Whether a running instance will lack a variable that it needs once the new models are deployed. Open user tasks keep their old
+ * form, and called instances keep their old version. The variables that these write still count as written.
  */
 function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   const { flow } = before.version;
@@ -78,8 +78,8 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
       form && process === before.process
         ? `form '${String(form.properties['id'])}'`
         : `process '${process.id}'`;
-    // If the new version of the process still reads this variable although its writer is gone, the author presumably means the
-    // element to read a value that was set earlier.
+    // Nothing writes this variable any more. If the new version of the process still reads it, the author presumably intends to
+    // use a value that was set earlier.
     const isIntended = release.needs.has(need.key);
     if (isIntended && need.isOptional && release.needs.get(need.key)?.writes.length !== 0) continue;
     yield {
@@ -94,13 +94,16 @@ function* droppedByModel(need: Need, old: Need, { release, before }: Comparison)
   }
 }
 
-/** Finds a variable that instances lack, but that a worker, or a new form, decision or called process, needs. */
+/**
+ * Reports a variable that running instances lack although they will need it. It may be needed by a worker, or by a new form,
+ * decision or called process.
+ */
 function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
   const { release } = comparison;
   const { name, by, input } = need;
   if (need.isOptional && (input || !replacesRead(need, comparison))) return;
-  // Skip an input that even new instances of the released models can lack. `grevy check` already warns about that, so it need not
-  // be reported for running instances too.
+  // Skip an input that can also be missing in new instances of the new models. `grevy check` already warns about that, so it need
+  // not be reported for running instances too.
   if (input && need.presence === 'skipped' && release.needs.get(need.key)?.presence === 'skipped') return;
   const needs = `${formatReader(need, comparison)} needs '${name}'`;
   const isUnknown = (after: Outlook): boolean =>
@@ -112,8 +115,8 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
     missingVariable: name,
     hits: (after, before) => lacks(need, after, before) && !isUnknown(after),
   };
-  // If an earlier task of the same process has a worker whose outputs are not declared, that worker may supply the variable. The
-  // second warning below is then left out.
+  // An earlier task of the same process may have a worker whose outputs are not declared. That worker may supply the variable, so
+  // the `unchecked` warning below is left out.
   const { flow } = comparison.after;
   const hasOwnWriter =
     release.files.has(by.file) &&
@@ -132,8 +135,9 @@ function* newlyNeeded(need: Need, comparison: Comparison): Generator<Hazard> {
 }
 
 /**
- * Returns whether the new models make the element read another variable than before, as when `express = true` becomes `isExpress
- * = true`. Running instances lack the new variable, so such a condition would silently give the wrong result.
+ * Returns whether the element has stopped reading a variable in the new model, which suggests that the variable was renamed. For
+ * example, `express = true` becomes `isExpress = true`. Running instances lack the new variable, so that condition would silently
+ * give the wrong result.
  */
 function replacesRead({ by }: Need, { before, after }: Comparison): boolean {
   return before.needs.some(

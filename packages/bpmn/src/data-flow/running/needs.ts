@@ -22,7 +22,7 @@ export interface Need {
   readonly name: string;
   readonly by: ElementData;
   readonly place: Place;
-  /** The point at which the variable is needed. */
+  /** The point in the process flow at which the variable is needed. */
   readonly point: Point;
   readonly origins: Origins;
   readonly writes: readonly Write[];
@@ -31,7 +31,10 @@ export interface Need {
   /** The expression that reads the variable. It is absent for a read in a form and for the input of a worker. */
   readonly feel?: string | undefined;
   readonly presence: Value['presence'];
-  /** Whether the reader tolerates a missing variable, or a condition keeps instances without the variable from reaching it. */
+  /**
+   * Whether the variable may be missing. That is so if the element that reads it tolerates that, or if a condition keeps
+   * instances without the variable away from that element.
+   */
   readonly isOptional: boolean;
   /**
    * Whether the expression has a fallback for a missing variable, as `get or else(tip, 0)` and `if tip = null then 0 else tip`
@@ -119,8 +122,8 @@ function needAt(
   const { presence, written: shape } = flow.valueAt(name, position);
   const unwritten = origins.get('unwritten');
   const isTested = guardsIn(unwritten ?? []).some(({ nonNull }) => nonNull.some(([first]) => first === name));
-  // The task list submits every field of a form, so a variable that only forms write would seem to be always present. A running
-  // instance can still lack it, if it has used another version of the form.
+  // The task list submits every field of a form. So a variable that only forms write looks as if it were always present. But a
+  // running instance can lack it, if it has used another version of the form.
   const isFormField = unwritten?.includes('uncertain') === true && writes.every((write) => write.by.form);
   const isAvoided = unwritten !== undefined && presence === 'present' && writes.length > 0 && !isFormField;
   return {

@@ -39,7 +39,10 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
   }
 }
 
-/** Whether a suspicious read may be intended, as when a connector's template reads an input that was left empty. */
+/**
+ * Whether the modeller may have intended a variable read that looks wrong. For example, a connector's template may read an input
+ * that was left empty.
+ */
 function mayBeIntended(placed: PlacedRead, flow: ContractFlow): boolean {
   const { read } = placed;
   if (read.kind !== 'variable') return read.kind !== 'comparison' && read.isConditional === true;
@@ -121,7 +124,8 @@ function variableProblem(
 ): Problem | undefined {
   const { name, value, scope } = read;
   if (value === undefined || read.mayBeField || name === 'camunda') return undefined;
-  // `invisibleLocals` reports this read, and names the cause.
+  // Skip a read of a variable that is local to another element. The check `invisibleLocals` reports it with a more specific
+  // message.
   if (invisibleLocalOf(placed, flow) !== undefined) return undefined;
   const isUnset = isAlwaysNull(value.shape) && placed.text?.xml.localName === 'output' && !read.isGuarded;
   if (isUnset)
@@ -182,7 +186,8 @@ export function toleratesNull(
   if (text === undefined) {
     const table = xml?.localName === 'inputExpression' ? xml.parent?.parent : undefined;
     const column = table && inputColumnsOf(table).find(({ expression }) => expression === xml);
-    // A cell of a decision rule may read null without a finding, because the rule's other cells may make that cell irrelevant.
+    // No finding is reported if a cell of a decision rule reads null, because the result of that cell may not matter given the
+    // other cells of the rule.
     return column?.cells.some((cell) => /\bnull\b/.test(textIn(cell))) ?? xml?.parent?.localName === 'rule';
   }
   if ('innerInstance' in by.element && text.xml.localName !== 'input') return true;

@@ -18,7 +18,8 @@ const HEALTH: Readonly<Record<string, string>> = { HEALTHY: 'Healthy', UNHEALTHY
  */
 export function formatStatus(topology: TopologyResponse, gatewayAddress: string): string {
   const { clusterSize, grevyVersion, gatewayVersion } = topology;
-  // By default, a single server advertises a wildcard address on which it does not listen, so show the gateway's address instead.
+  // By default, a single server advertises a wildcard address such as `0.0.0.0`, although it does not listen there. The gateway's
+  // address is shown instead.
   const lines = formatTopology(topology).replace(/(?<= - )(0\.0\.0\.0|\[::\]):\d+$/m, (wildcard) =>
     clusterSize === 1 ? gatewayAddress : wildcard,
   );

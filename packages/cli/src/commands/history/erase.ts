@@ -1,4 +1,6 @@
-/** `grevy erase`: erases finished cases. Only the cases that the preview has counted are erased. */
+/**
+ * `grevy erase`: erases finished root instances with their called instances. Only those that the preview has counted are erased.
+ */
 import type { ErasurePreview, ErasureResult } from '@grevy/api';
 import { formatErased, formatRemains } from '@grevy/api/erasure-words';
 import { previewedCases } from '@grevy/api/search';
@@ -72,8 +74,8 @@ function maxCasesOf({ maxCases }: EraseOptions): number | undefined {
 }
 
 /**
- * Splits an erasure into several requests. If some cases are skipped and have waiting messages, it stays one request. The server
- * keeps those messages only if the request names all skipped cases, which the split requests do not.
+ * Splits an erasure into several requests. It is not split if some instances are skipped and buffered messages must be kept. The
+ * server keeps those messages only if the request names all skipped instances, and the split requests name none.
  */
 function partsOf(preview: ErasurePreview): readonly object[] {
   const { processInstanceKeys: keys, skipped, kept } = preview;

@@ -48,7 +48,7 @@ interface InstancesOptions extends ListingOptions {
   readonly columns?: string;
 }
 
-/** A page of the search for cases. An older server omits `valueSearch` and `variables`. */
+/** A page of Grevy's own search for process instances. An older server omits `valueSearch` and `variables`. */
 type CasePage = SearchPage<ListedInstance> & {
   readonly caseSearch: CaseSearch | null;
   readonly valueSearch?: ValueSearch | null;
@@ -90,7 +90,7 @@ export async function instances(
   }
   if (found.items.length > 0 || options.json === true) return;
 
-  // Suggestions go to stderr, so that a script never mistakes a similar case for a match.
+  // Suggestions go to stderr, so that a script never mistakes a merely similar instance for a match.
   const terms = words.flatMap((word) => termsOf(word, INSTANCE_TERMS));
   const values = terms.filter(({ name }) => name === FIND).map(({ value }) => value);
   await noteProcessSpelling(rest, search.filter, values);
@@ -116,8 +116,8 @@ export async function instances(
 }
 
 /**
- * Reads the outcomes of the completed instances, which only the search for cases returns. Returns none if an older server lacks
- * that search.
+ * Reads the outcome (the end event reached) of each completed instance. This needs Grevy's own instance search, so the result is
+ * empty if an older server lacks that search.
  */
 async function outcomesOf(
   rows: readonly ProcessInstance[],

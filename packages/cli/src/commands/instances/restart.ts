@@ -37,7 +37,7 @@ export async function restart(
   const isSearch = keys.length === 0;
   const isFromBeginning = options.fromBeginning === true;
   const body = {
-    // Without this field, a server of 1.6 would run a completed instance again.
+    // This field is always sent. Without it, a server of version 1.6 would restart a completed instance from the beginning.
     from: isFromBeginning ? 'BEGINNING' : 'CANCELLATION',
     rerunElementIds: options.rerun ?? [],
     ...(options.acceptLostCompensation === true && { acceptLostCompensation: true }),
@@ -55,8 +55,8 @@ export async function restart(
   const skipped = () => [...formatEarlier(earlier()), ...formatSuccessors(successors)];
 
   /**
-   * Runs the restart's dry run for one instance. If the user repeats a search, it also finds the instances that the earlier
-   * restarts have created. Such an instance is skipped if restarting it would run finished elements again.
+   * Runs the restart's dry run for one instance. A repeated search also finds instances that earlier restarts have created. Such
+   * an instance is skipped if restarting it would run finished elements again.
    */
   const previewOne = async (row: ProcessInstance) => {
     const key = row.processInstanceKey;

@@ -75,8 +75,8 @@ function run(make: () => ReplayedInstance): ReplayedInstance {
 }
 
 /**
- * Appends the key to a file name, so that `models/order.bpmn` becomes `order-2251799813685252.bpmn`. The project may have a newer
- * model under the original name.
+ * Appends the key to a file name, so that `models/order.bpmn` becomes `order-2251799813685252.bpmn`. This avoids a clash with the
+ * project's own, possibly newer, file of that name.
  */
 function ownName(name: string, key: string): string {
   const ending = extname(name);

@@ -161,7 +161,10 @@ function accountOf({ data: { imapConfig } }: Inputs, login: MailLogin): MailAcco
   };
 }
 
-/** Returns what to do with a processed e-mail. It rejects settings with which the e-mail would be found again in every round. */
+/**
+ * Returns what to do with an e-mail after it has been processed. It throws if the settings would make every poll find the same
+ * e-mail again.
+ */
 function handlingOf({ data }: Inputs): Handling {
   const { handlingStrategy: strategy, targetFolder = '' } = data.pollingConfig;
   if (strategy === 'READ' && data.pollingConfigDiscriminator === 'allPollingConfig')

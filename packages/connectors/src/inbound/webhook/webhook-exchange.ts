@@ -79,7 +79,8 @@ async function verification(
 ): Promise<WebhookResponse | undefined> {
   if (guardsOf === undefined || !properties.has(VERIFICATION)) return undefined;
   const needsBody = mayReadBody(properties.expression(VERIFICATION));
-  // An unreadable body is not treated as a challenge. It is rejected later, after the credentials have been checked.
+  // A request with an unreadable body is not treated as a verification challenge from the webhook's sender. It is rejected later,
+  // after its credentials have been checked.
   const value = await requestValueOf(request, needsBody).catch(() => undefined);
   if (value === undefined) return undefined;
   try {

@@ -130,7 +130,8 @@ function evaluatedDecisionsOf(
   audit: readonly Audit[],
 ): readonly EvaluatedDecision[] {
   const { decisionRequirementsKey, tenantId } = decision;
-  // Serializes a value for the audit. The audit is only informational, so a value that is too deep or too long becomes null.
+  // Serializes a value for the record of a decision's evaluation. That record is only informational, so a value that is too deep
+  // or too long becomes null instead of causing a failure.
   const auditText = (value: FeelValue): JsonText => {
     const text = jsonOf(processing, decision, value);
     return text.ok ? (text.json as JsonText) : JSON_NULL;

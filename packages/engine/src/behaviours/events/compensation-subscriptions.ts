@@ -7,7 +7,8 @@ import { BATCH_RESERVE_BYTES, MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limit
 export function recordCompletion(context: ElementContext): void {
   const { processing, element, key } = context;
   const subscriptions = processing.state.compensationSubscriptions;
-  // Only activities are compensated. The subscriptions inside a process or an event sub-process end with it.
+  // Only an activity can be compensated, so only an activity gets a subscription. When a process or an event sub-process
+  // completes, the subscriptions inside it are deleted.
   if ('compensations' in element) {
     for (const { handler } of element.compensations) createSubscription(context, handler.id);
     if (element.compensations.length > 0 || subscriptions.isEmpty) return;

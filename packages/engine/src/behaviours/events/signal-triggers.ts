@@ -79,8 +79,8 @@ export function triggerInFurtherBatches(
 }
 
 /**
- * Returns the number of TRIGGER_BATCH commands among which a signal's subscriptions are divided. It is at least two, so that each
- * split makes the parts smaller. Otherwise it is limited so that the commands fill at most half of the free space in the batch.
+ * Returns how many TRIGGER_BATCH commands a signal's subscriptions are split into. The commands should fill at most half of the
+ * free space in the batch. But there are always at least two, so that every split makes the parts smaller.
  */
 function partCount({ batch }: Processing, signal: Signal, subscriptionCount: number): number {
   const commandBytes = measureRecordSize({ valueType: 'SIGNAL', value: signal, rejectionReason: '' });

@@ -26,13 +26,16 @@ export function answerAwaitedResult(context: ElementContext): void {
     });
 }
 
-/** Adds the client of a repeated start to the clients that wait for the instance's result (spec 30 §7.5). */
+/**
+ * Handles a request that repeats an idempotency key and waits for the result. Its client is added to those that already wait for
+ * that instance's result (spec 30 §7.5).
+ */
 export function joinWaitForResult(processing: Processing, key: Key, fetchVariables: readonly string[]): void {
   const { state, awaitedResults } = processing;
   const started = `The idempotency key has already started process instance '${keyToText(key)}'`;
   const awaited = awaitedResults.get(key);
-  // An instance that is missing from the state has ended, unless another request already awaits its result. In that case it has
-  // just been created, and is not activated yet.
+  // If the instance is missing from the state, it has normally ended. The exception is an instance whose result another request
+  // already awaits: that instance has just been created, and is not activated yet.
   if (state.isBanned(key) || (awaited === undefined && !state.elementInstances.has(key))) {
     const reason = `${started}, which is no longer running. Its result is not kept: look the instance up by this key`;
     return processing.respondRejected('ALREADY_EXISTS', reason);

@@ -49,9 +49,9 @@ export function publishWork(processing: Processing, job: ValueOf<'JOB'>): void {
 }
 
 /**
- * Pushes a new job to a job stream. If a job policy limits the job's activations or timeouts, workers must poll for the job
- * instead. A pushed job may wait in the stream's buffer, where it would already count as activated and could time out (spec 13
- * §2.3).
+ * Pushes a new job to a job stream. If a job policy limits the job's activations or timeouts, the job is only announced, and
+ * workers must poll for it. That is because a pushed job already counts as activated while it waits in the stream's buffer, and
+ * could time out there (spec 13 §2.3).
  */
 export function publishNewJob(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>): void {
   const { state } = processing;
@@ -103,8 +103,8 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
-  // A pushed job that cannot be delivered is written back to the log in a YIELD command. It may therefore carry a business id
-  // only once every broker can read that field.
+  // The business id is added only once every broker can read that field. This matters because an undeliverable pushed job is
+  // written to the log in a YIELD command.
   const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
   const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
   processing.afterCommit({
@@ -153,8 +153,8 @@ export function secretPlacesOfJob(
   const places = fetched.flatMap((variable) => variable?.secretPlaces ?? NO_SECRET_PLACES);
   if (places.length === 0) return NO_SECRET_PLACES;
   if (!JOB_TYPES_WITH_CREDENTIAL.has(type) || !choosesCredential(state, elementInstanceKey)) return places;
-  // A stored credential replaces the `authentication` fields, so their secrets are not needed. The Modeler leaves these fields in
-  // the model, and their secrets may no longer exist (spec 34 §3.5).
+  // If the connector uses a stored credential, it ignores the `authentication` fields, so their secrets are not resolved. The
+  // Modeler leaves those fields in the model, and they may name secrets that no longer exist (spec 34 §3.5).
   return places.filter(({ path }) => path[path[0] === 'graphql' ? 1 : 0] !== 'authentication');
 }
 

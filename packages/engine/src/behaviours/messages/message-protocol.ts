@@ -42,7 +42,7 @@ export function send(processing: Processing, command: AnyProtocolCommand): void 
   if (mayFetchMessage) planFlush(processing, value.processInstanceKey, partitionId);
 }
 
-// Commands from the partition of the process instance to the message partition
+// The following functions build the commands that the partition of the process instance sends to the message partition.
 
 export function openCommand(subscription: ProcessSide, state: EngineState): AnyProtocolCommand {
   const { formerProcesses } = state.elementInstances.get(subscription.processInstanceKey) ?? MESSAGE_SIDE;
@@ -118,7 +118,7 @@ function toMessages(
   return { partitionId: subscriptionPartitionId, valueType: 'MESSAGE_SUBSCRIPTION', intent, value };
 }
 
-// Commands from the message partition to the partition of the process instance
+// The following functions build the commands that the message partition sends to the partition of the process instance.
 
 export function openedAcknowledgement(subscription: MessageSide, ownPartitionId: number): AnyProtocolCommand {
   const { processInstanceKey, elementInstanceKey, messageName, interrupting, tenantId } = subscription;

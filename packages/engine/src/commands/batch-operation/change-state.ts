@@ -53,8 +53,8 @@ export const cancelBatchOperation = handlerOf({
 });
 
 /**
- * Handles FAIL. After the operation has started, only a FAIL that a partition has sent is accepted. Any other FAIL means that
- * selecting the items timed out, which no longer matters if START has arrived first.
+ * Handles the FAIL command of a batch operation. It is sent either by a partition, or because selecting the items has timed out.
+ * After the operation has started, the timeout no longer matters, so only a partition's FAIL is accepted.
  */
 export const failBatchOperation = handlerOf({
   command: 'FAIL',
@@ -74,7 +74,8 @@ export const startBatchOperation: CommandHandler<Lifecycle> = {
 };
 
 /**
- * Reports that this partition lost its items in an accepted data loss (ADR 76). The coordinator would otherwise wait for ever.
+ * Tells the coordinating partition that this partition has lost its items of a batch operation, after an operator accepted a data
+ * loss (ADR 76). The coordinator would otherwise wait for those items for ever.
  */
 function reportLoss(processing: Processing, value: BatchOperationLifecycleManagementValue): void {
   const { partitionId } = processing.environment;

@@ -150,7 +150,7 @@ function pageAfter(
   return page;
 }
 
-/** Returns one page of the lowest keys from several ascending sequences. */
+/** Merges several ascending sequences of keys, and returns the lowest `IMPORT_PAGE_ITEMS` keys. */
 function firstKeys(sequences: readonly Iterable<number>[]): readonly Key[] {
   const keys = new Set<number>();
   for (const sequence of sequences) {

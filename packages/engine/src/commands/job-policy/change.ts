@@ -96,7 +96,7 @@ function reachedLimit(policies: JobPolicies, added: JobPolicyValue): string | un
   if (policies.countOfTenant(added.tenantId) >= MAX_JOB_POLICIES_PER_TENANT)
     return `tenant has ${MAX_JOB_POLICIES_PER_TENANT}`;
   // A policy that covers a job type in all processes is exempt from the limits below. Otherwise, policies for single processes
-  // could use up the limit and prevent it from being added.
+  // could use up those limits, and the general policy could no longer be added.
   if (added.bpmnProcessId === '') return undefined;
   if (policies.countOfProcess(added) >= MAX_JOB_POLICIES_PER_PROCESS)
     return `process has ${MAX_JOB_POLICIES_PER_PROCESS}`;

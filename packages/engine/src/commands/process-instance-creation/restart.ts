@@ -150,9 +150,9 @@ function childOf(scope: ElementContext, elementId: string): ElementContext {
 }
 
 /**
- * Finds where secret references must be resolved in the input variables that a restart has copied. The text of a reference is no
- * proof, because any client could have written it (ADR 225). So the input mappings are evaluated again to see where the model
- * puts secrets. The copied values themselves stay unchanged.
+ * Finds the positions of secret references in the input variables that a restart has copied. A string that merely looks like a
+ * reference is not trusted, because any client could have written it (ADR 225). So the input mappings are evaluated again, only
+ * to see where the model puts secrets. The copied values stay unchanged.
  */
 function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
   const { phase, variables } = context.restored;
@@ -174,8 +174,8 @@ function secretPlacesOf(context: Restored): readonly SecretPlace[] | undefined {
 }
 
 /**
- * Whether an input that a restart has copied contains a secret reference that the input mapping no longer produces. That
- * reference would not be resolved, so the worker would get its text instead of the secret.
+ * Whether a copied input variable contains a secret reference that the input mapping no longer produces. After the restart, such
+ * a reference would not be resolved, so the worker would get the reference's text instead of the secret.
  */
 function hasStaleReference(copies: JsonDocument, inputs: JsonDocument): boolean {
   const names = new Set(documentEntries(inputs).map(([name]) => name));

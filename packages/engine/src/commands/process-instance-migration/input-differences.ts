@@ -15,7 +15,9 @@ export interface InputComparison {
   readonly wanted: readonly MappedTarget[];
   /** The inputs and nested fields of the target process that are new, or differ in their expression, reads or fields. */
   readonly changed: ReadonlySet<MappedTarget>;
-  /** Maps an input or field of the target process to the existing one with the same path. */
+  /**
+   * Maps each input mapping or nested field of the target process to its counterpart with the same path in the source process.
+   */
   readonly formerOf: ReadonlyMap<MappedTarget, MappedTarget>;
   /** One finding for each input whose own mapping differs. An input that only reads a changed input has none. */
   readonly findings: readonly Pick<Difference, 'name' | 'kept' | 'target'>[];
@@ -50,8 +52,8 @@ export function inputDifferences(
     property: 'INPUT',
     remedy,
     remedyElementId: target.id,
-    // All differences in the input mappings are fixed together. So the old mappings that the migration has to store are attached
-    // only to the first difference.
+    // All differences in the input mappings have one common remedy. So the old mappings that the migration has to store are
+    // attached to the first difference only.
     notes: index === 0 ? notes : [],
   }));
 }
@@ -75,9 +77,9 @@ function inputsOf(element: ExecutableElement): readonly MappedTarget[] {
 }
 
 /**
- * Returns the input mappings with which an element instance was activated. These are the current model's mappings, overridden by
- * the old mappings (`notes`) that earlier migrations have stored. The order of `notes` is used only if they cover every input of
- * the model.
+ * Returns the input mappings with which an element instance was activated. They are the current model's mappings, overridden by
+ * `notes`, the old mappings that earlier migrations have stored. The result has the order of `notes` only if `notes` covers every
+ * input of the model.
  */
 function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]): readonly MappedTarget[] {
   if (notes.length === 0) return model;
@@ -90,8 +92,8 @@ function withNotes(model: readonly MappedTarget[], notes: readonly Declaration[]
 }
 
 /**
- * Returns the old input mappings that a migration must store, so that `withNotes` can reconstruct them later. Usually these are
- * only the mappings that differ in the target process. All mappings are stored if their order would otherwise be lost.
+ * Returns the old input mappings that a migration must store, so that `withNotes` can reconstruct them later. Usually it is
+ * enough to store the mappings that differ in the target process. If that would lose the original order, all mappings are stored.
  */
 function notesOf({ kept, wanted, findings }: InputComparison): readonly Declaration[] {
   if (findings.length === 0) return [];
@@ -151,8 +153,9 @@ interface Redirection {
 }
 
 /**
- * Returns the names in an input's expression that refer to something else after the migration, such as an earlier input instead
- * of a variable. A name is not reported if both have the same value, as with a mapping that only copies `iban` to `iban`.
+ * Returns the names in an input mapping's expression that change their meaning through the migration. For example, a name that
+ * meant a variable may then mean the result of an earlier input mapping. The name is omitted if its value stays the same, as when
+ * that mapping only copies `iban` to `iban`.
  */
 function redirectionsOf(former: MappedTarget, input: MappedTarget): readonly Redirection[] {
   return input.reads.flatMap((after, index) => {

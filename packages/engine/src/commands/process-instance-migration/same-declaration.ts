@@ -41,8 +41,9 @@ function partsOf({ property }: Omit<Declaration, 'text'>, text: string): readonl
 }
 
 /**
- * Splits a comma-separated list of listener types. An expression may contain commas, so it ends where the parser stops. A list
- * with a line comment is not split, because the comment would hide the remaining types.
+ * Splits a comma-separated list of listener job types. A type may be a FEEL expression that contains commas, so the FEEL parser
+ * determines where it ends. A list that contains `//` is not split, because the parser would take the remaining types for a
+ * comment.
  */
 function listenerTypes(list: string): readonly string[] {
   if (list.includes('//')) return [`as written: ${list}`];

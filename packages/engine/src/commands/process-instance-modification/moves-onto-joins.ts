@@ -79,9 +79,9 @@ function joinOf(
 }
 
 /**
- * Recognizes a move onto an inclusive join that is written as two instructions: terminate a token, and activate the join. Clients
- * without move instructions do that. Returns the terminated element instance, so that the pair counts as one move and the join
- * does not fire twice. Parallel gateways are excluded: as in Zeebe 8.3, they fire at once when activated.
+ * Detects that two instructions together move a token onto an inclusive join: one terminates an element instance, and the other
+ * activates the join. Clients without move instructions do that. Returns the terminated element instance, so that the join does
+ * not fire twice. Parallel gateways are excluded, because they fire as soon as they are activated, as in Zeebe 8.3.
  */
 function replacedToken(join: Join, terminated: readonly ElementInstance[]): ElementInstance | undefined {
   if (join.gateway.elementType !== 'INCLUSIVE_GATEWAY') return undefined;
@@ -114,14 +114,14 @@ function flowsAhead({ root, reachable }: Join, { value }: ElementInstance): read
 }
 
 /**
- * Puts a token on each incoming flow of a parallel join that no token can reach any more, because the join would otherwise wait
- * for ever. This happens when a token is moved from before the fork straight to the join.
+ * Adds a token to each incoming flow of a parallel join if no other token can reach that flow any more. The join would otherwise
+ * wait for ever. Such flows arise when a token is moved from before the fork straight to the join.
  */
 function takeAbandonedFlows(join: Join): void {
   if (join.gateway.elementType !== 'PARALLEL_GATEWAY') return;
   const scope = join.root.processing.state.instanceOf(join.scopeKey);
-  // Some tokens may be between two elements, with no record of where they are going: that is tracked only in processes with an
-  // inclusive join. Such a token might still reach this join, so no flow counts as abandoned.
+  // A token may be between two elements. Its destination is recorded only in processes that have an inclusive join. A token with
+  // an unknown destination might still reach this join, so no tokens are added in that case.
   const tracked = countTokens(scope.takenSequenceFlows) + scope.approachedElementIds.length;
   if (scope.activeSequenceFlows > tracked) return;
   for (const flow of emptyFlows(join, join.gateway.incoming))

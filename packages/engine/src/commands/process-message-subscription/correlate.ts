@@ -54,7 +54,8 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
         'INVALID_STATE',
         `Expected to correlate ${target}, but its process instance is being migrated or modified`,
       );
-    // These fields come from the subscription, because a message that was sent before a migration names the old process.
+    // These fields are taken from the subscription and not from the command. If the instance has been migrated since the command
+    // was sent, the command still names the old process.
     const { elementId, interrupting, bpmnProcessId, businessId } = subscription.value;
     const instance = state.elementInstances.get(elementInstanceKey);
     if (instance === undefined || !canTriggerElement(processing, instance, elementId)) {
@@ -139,9 +140,9 @@ function declineMessage(
 }
 
 /**
- * Declines a message that an inbound connector built for outdated settings of the element, and subscribes again with a hash
- * (fingerprint) of the current settings (ADR 160). The message partition's fingerprint can be outdated if the instance was
- * migrated or imported, or if the subscription is older than feature level 5.
+ * Declines a message that an inbound connector has built for outdated settings of the element. It then subscribes again with the
+ * fingerprint (a hash) of the current settings (ADR 160). The old subscription's fingerprint can be outdated after a migration or
+ * an import, or if it dates from before feature level 5.
  */
 function subscribeAgain(
   processing: Processing,

@@ -78,8 +78,8 @@ export function queryVariableChange(
     } finally {
       state.rollback();
     }
-    // A change of a user task with listeners gets no immediate response. Its response is stored until the listeners have run, so
-    // the dry run takes it from there.
+    // If a user task has listeners, a change of it is answered only after they have run. The engine stores the response until
+    // then, so the dry run takes that stored response.
     const [record] = [...(processing.newAwaitedResults?.values() ?? [])].flatMap(
       ({ response }) => response ?? [],
     );

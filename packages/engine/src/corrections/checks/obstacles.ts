@@ -30,7 +30,7 @@ export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): Correc
   return undefined;
 }
 
-/** Finds a reason why the retried step would certainly not use the corrected value. */
+/** Finds a reason why a failed element would certainly not use the corrected variable value when it is retried. */
 export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionObstacle | undefined {
   for (const step of request.steps) {
     const changed = scopes.get(step.context.key);
@@ -51,8 +51,8 @@ export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionOb
 }
 
 /**
- * Checks a failed step whose output mappings have already been applied, because it failed later in its completion. Returns an
- * obstacle if those outputs would keep the corrected value from taking effect.
+ * Checks an element that failed during its completion, after its output mappings were applied. Returns an obstacle if those
+ * outputs would keep the corrected variable value from taking effect.
  */
 function appliedOutput(
   changed: ChangedScope,

@@ -30,8 +30,8 @@ import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 interface KeptValue extends Pick<ReportedKeptValue, 'name' | 'elementId' | 'scopeKey' | 'isUncertain'> {
   readonly kind: KeptValueKind;
   /**
-   * Whether the old value, which the element keeps, differs from the value that it would have if the correction were applied to
-   * it.
+   * Whether the value that the element keeps is outdated: computing it again from the corrected variables would give another
+   * result.
    */
   readonly isChanged: boolean;
   readonly isRefreshable?: boolean;
@@ -118,8 +118,8 @@ export class KeptValues {
   }
 
   /**
-   * If a variable that the request sets was copied from an outer scope or a caller, reports that the original keeps its old
-   * value.
+   * The correction may set a variable that was copied from an outer scope or from a calling instance. This reports that the
+   * original variable keeps its old value.
    */
   #addSources(given: readonly GivenVariable[]): void {
     const ids = new Set(given.map(({ scope, name }) => `${scope.key} ${name}`));
@@ -142,9 +142,9 @@ export class KeptValues {
   }
 
   /**
-   * Returns whether the original of a copied variable might be masked for the user who sent the correction. If so, the warning
-   * that the original differs is given without comparing the values. Otherwise the user could test guesses of the masked value by
-   * watching for the warning.
+   * Returns whether the original of a copied variable might be masked for the user who sent the correction. If so, the user is
+   * always warned that the original differs, without any comparison. A warning that depended on the value would let the user test
+   * guesses of it.
    */
   #mayBeHidden(
     copy: GivenVariable,
@@ -259,8 +259,8 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
 }
 
 /**
- * Lists the items of a multi-instance activity that keep old values. Items that would be skipped or run twice appear only for a
- * forced request, because any other request is rejected for them.
+ * Lists the items of a multi-instance activity that keep their old values after a correction. It also lists items that would be
+ * skipped or run twice. Those occur only in a forced correction, because any other correction with such items is rejected.
  */
 function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
   const { body, course, editedRows, finished, storedRows } = loop;

@@ -23,8 +23,8 @@ import type { Undoable } from './undo-journal.js';
 const ENTITY_BYTES = 350;
 
 /**
- * A JSON document of at least this size counts `LARGE_DOCUMENT_WEIGHT` times against the memory budget. While a checkpoint is
- * written, the store holds a copy of it, and so does a transfer buffer that the garbage collector frees late.
+ * A JSON document of at least this size counts `LARGE_DOCUMENT_WEIGHT` times against the memory budget, because writing a
+ * checkpoint makes two more copies of it: one in the store, and one in a transfer buffer.
  */
 const LARGE_DOCUMENT_BYTES = 32 * 1024;
 const LARGE_DOCUMENT_WEIGHT = 3;

@@ -139,7 +139,10 @@ export class TableSet {
     return this.#hasUnstoredIndexes;
   }
 
-  /** Loads one entity from a checkpoint during recovery. Entities stay in memory until half of the budget is used. */
+  /**
+   * Loads one entity from a checkpoint during recovery. Once half of the memory budget is used, further entities are not kept in
+   * memory.
+   */
   load(tableName: string, key: number | string, bytes: Uint8Array): void {
     const table = this.#tables.get(tableName);
     if (table === undefined) throw new InvariantError(`The checkpoint has an unknown table '${tableName}'`);

@@ -144,9 +144,8 @@ export class RowRemoval {
   }
 
   /**
-   * Deletes a process definition or a decision requirements graph, together with those of its instances that are already gone
-   * from the read model. The other instances are kept here, because the batch operation that deletes them one by one may still be
-   * cancelled.
+   * Deletes a process definition or a decision requirements graph. Its instances are deleted only if the read model no longer has
+   * them. A batch operation deletes the others one by one, and that operation may still be cancelled.
    */
   async #removeDefinition(key: string): Promise<void> {
     const { connection, schema, feed } = this;

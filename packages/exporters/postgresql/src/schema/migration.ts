@@ -9,7 +9,10 @@ import { creationOf, type Table } from './table.js';
 
 export const ALL_TABLES: Readonly<Record<string, Table>> = { ...STATUS_TABLES, ...HISTORY_TABLES };
 
-/** A later version only adds to the tables, so a broker that is not upgraded yet, or is rolled back, can still write them. */
+/**
+ * The version of the PostgreSQL schema. A later version only adds to the tables, so a broker that is not upgraded yet, or was
+ * rolled back, can still write to them.
+ */
 export const SCHEMA_VERSION = 1;
 
 export const VIEWS_CHECKSUM = createHash('sha256')

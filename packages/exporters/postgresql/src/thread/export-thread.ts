@@ -84,7 +84,8 @@ export class ExportThread {
       settings: this.settings,
       log: (level, message) => this.send({ kind: 'log', level, partitionId, message }),
       installationOfFirstPartition: () => {
-        // The reply arrives asynchronously, so this call returns the known ID, and the next attempt to export gets the new one.
+        // This asks for the current installation ID, but the reply arrives asynchronously. So this call returns the last known
+        // ID, and the next export attempt gets the new one.
         this.send({ kind: 'needsInstallation' });
         return this.#installation;
       },

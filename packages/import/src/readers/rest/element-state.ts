@@ -25,8 +25,8 @@ export async function stepOf(searched: SearchedElement, derivation: Derivation):
   if (incident !== undefined && state === undefined) {
     const reason = `Searches do not show whether the incident of ${nameOf(searched)} has stopped its start or its end.`;
     derivation.report('unsearchable-state', reason);
-    // It is unknown whether the activation or the completion has failed, so the activation is assumed. Either guess avoids false
-    // reports of missing subscriptions, because an element has no subscriptions in these two states.
+    // It is unknown whether the element failed while activating or while completing, so this assumes activating. An element has
+    // no subscriptions in either state, so a wrong guess causes no false report of missing subscriptions.
     return { state: 'ELEMENT_ACTIVATING' };
   }
   if (state === 'ELEMENT_ACTIVATING') reportEventVariables(searched, derivation);
@@ -58,8 +58,9 @@ async function interruptionOf(
   const isStillSubscribed = ofStartEvents.some(
     ({ messageSubscriptionState: state }) => state === 'CREATED' || state === 'MIGRATED',
   );
-  // An interruption closes the subscriptions of all event sub-processes of the scope. The REST API shows only message
-  // subscriptions, so an interruption can be proven only if one of those was deleted, or has triggered the event sub-process.
+  // An interrupting event sub-process closes the start event subscriptions of its scope. The REST API shows only message
+  // subscriptions. So an interruption is proven only if a message subscription was deleted, or if a message has triggered this
+  // event sub-process.
   const showsInterruption = ofStartEvents.some(
     ({ elementId, messageSubscriptionState: state }) => state === 'DELETED' || elementId === startEvent.id,
   );
@@ -95,8 +96,8 @@ function stepOfListener(searched: SearchedElement, job: Job, derivation: Derivat
 
 /**
  * Returns the index of the listener that a job belongs to, or undefined if that is ambiguous. If several listeners may have the
- * job's type, the index is derived from the number of listener jobs so far. That is unreliable if a listener has an expression,
- * because a failed expression makes all listeners start over.
+ * job's type, the index is derived from `jobCount`, the number of listener jobs so far. That count is unreliable if a listener's
+ * type or retries are an expression, because all listeners run again after the expression has failed.
  */
 function indexOfListener(
   listeners: readonly JobDefinition[],
@@ -120,8 +121,8 @@ function indexOfListener(
 function reportEventVariables(searched: SearchedElement, { report }: Derivation): void {
   const { element } = searched;
   if (element.elementType === 'PROCESS') {
-    // The process is running its start listeners. Start instructions skip those listeners, so a start event must have started it.
-    // Which one is known only if the none start event is the process's only start event.
+    // The process is running its start listeners. An instance with start instructions skips those listeners, so this one was
+    // started at a start event. That event is known only if the process has no start event besides its none start event.
     if (element.startEvents.some((event) => event !== element.noneStartEvent))
       report('unsearchable-state', `Searches do not show which event has started ${nameOf(searched)}.`);
   } else if (holdsEventWhileActivating(element)) {

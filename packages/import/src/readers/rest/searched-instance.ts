@@ -207,7 +207,8 @@ async function reportCompensations(
   const completed = (await history.elements()).find(
     (row) =>
       row.state === 'COMPLETED' &&
-      // An activity that completed before a migration may have had another id, so any such activity counts.
+      // An activity that completed before a migration may have had a different ID then. So every such activity is treated as
+      // possibly compensable.
       (compensable.some(({ id }) => id === row.elementId) ||
         (keyOf(row.processDefinitionKey) !== processDefinitionKey && /TASK|PROCESS|CALL/.test(row.type))),
   );

@@ -34,7 +34,7 @@ import { withoutBusinessId } from './value-erasure.js';
 /** The entry of a command that has no result yet. */
 interface OpenEntry {
   readonly row: AuditRow;
-  /** The position of the command that the entry's next records follow from. */
+  /** The log position of the command whose resulting records will complete this audit entry. */
   position: number;
   /** If the command changes several resources or variables, one audit entry for each of them. They replace the entry in `row`. */
   readonly parts: AuditRow[];
@@ -227,7 +227,8 @@ export class AuditLog {
     // that one rate limit covers them all (ADR 127).
     if (rejectionType === 'FORBIDDEN') return false;
     if (row.entityType !== USER_TASK) return true;
-    // The entry is kept if the task was in the wrong state (spec 31 §10), or if the command named another tenant's task.
+    // A rejected user task command gets an audit entry in only two cases: the task was in the wrong state (spec 31 §10), or it
+    // belongs to another tenant.
     return (
       rejectionType === 'INVALID_STATE' || (command !== undefined && namesForeignTenant(this.tables, command))
     );

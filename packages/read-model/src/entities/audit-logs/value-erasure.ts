@@ -30,8 +30,9 @@ export function valueErasure(table: string, isOfInstance: string, isFailure: str
 }
 
 /**
- * Removes the business id from the reason why an instance's creation was rejected. That audit entry belongs to no instance, so no
- * deletion of an instance would erase the id later. The reason still identifies the existing instance that has the id.
+ * Removes the business id from the rejection reason of a failed instance creation. The audit entry with this reason belongs to no
+ * instance, so erasing an instance would never remove the id from it. The reason still identifies the existing instance that has
+ * the id.
  */
 export function withoutBusinessId(reason: string): string {
   return reason.replace(

@@ -1,4 +1,4 @@
-/** Restores the decision definitions that were deployed in a gap. */
+/** Restores the decision definitions that were deployed during a gap in the read model's history. */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import { applyDecision } from './projection.js';
 import type { DecisionDefinitionTables } from './row.js';

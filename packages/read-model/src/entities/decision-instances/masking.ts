@@ -28,7 +28,7 @@ export const DECISION_INSTANCE_MASKING: MaskingOf<'decision-instances'> = {
   unsortable: ['evaluationFailure'],
 };
 
-/** Which parts of a decision's evaluations may show a masked variable. */
+/** The parts of a decision's evaluations (inputs, result and failure message) that might reveal a masked variable. */
 export interface Exposure {
   readonly hasInput: (index: number) => boolean;
   readonly hasResult: boolean;

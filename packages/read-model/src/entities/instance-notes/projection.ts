@@ -1,4 +1,7 @@
-/** Notes each timeout of a job, each signal that has reached an instance, and the elements that a modification has activated. */
+/**
+ * Projects three kinds of events into notes on a process instance: job timeouts, received signals, and element activations by a
+ * modification.
+ */
 import { type AnyRecord, partitionOfKey, type RecordOf } from '@grevy/protocol';
 import { MAX_TARGETS_OF_EVENT } from '../../limits.js';
 import type { Projector } from '../../projection/projector.js';
@@ -28,14 +31,14 @@ export function projectInstanceNotes(tables: Tables): Projector<never> {
 class Signals {
   readonly #senders = new CommandSenders();
   /**
-   * The signal commands, by log position. They supply the signal's name when its triggers come before any event that names it.
-   * That happens for a signal from another partition, and for one that continues in a later batch.
+   * The SIGNAL commands, by log position. A command supplies the signal's name if the event triggers are logged before any SIGNAL
+   * event. That happens if the signal comes from another partition, or if its delivery continues in a later batch.
    */
   readonly #commands = new Map<number, RecordOf<'SIGNAL'>>();
   #current: RecordOf<'SIGNAL'> | undefined;
   /**
-   * The event triggers at the start of a batch whose command is unknown, because the projection restarted after reading that
-   * command. They are kept until the next event shows whether a signal from another partition caused them.
+   * The event triggers at the start of a batch of records, while their cause is unknown. That happens if the projection has
+   * restarted after reading the batch's command. The next event then shows whether a signal from another partition caused them.
    */
   #firstTriggers: RecordOf<'PROCESS_EVENT'>[] | undefined;
   #source = 0;

@@ -1,4 +1,6 @@
-/** Restores published messages after a gap in the history. They can come only from an older file. */
+/**
+ * Restores published messages after a gap in the history. The only source for them is an older database file of the read model.
+ */
 import { HISTORY, type Restoring } from '../../restoring/restoring.js';
 import type { MessageTables } from './row.js';
 

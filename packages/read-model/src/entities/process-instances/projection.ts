@@ -83,8 +83,8 @@ function startInstance(tables: Tables, event: Event, since: number): ProcessInst
   if (known === undefined && since > 0) countStart(tables, value.tenantId, timestamp);
   const caller = row.parentElement === null ? undefined : tables.elementInstances.find(row.parentElement);
   if (caller !== undefined) tables.elementInstances.change(caller, { called: key });
-  // The parent instance is reported as changed too, to wake a client that waits for its next step. That client does not know the
-  // called instance yet, because it may start in a later batch than its call activity.
+  // The parent instance is reported as changed too, to wake any client that waits for the parent's next step. That client cannot
+  // be watching the called instance yet, which may start in a later batch than its call activity.
   if (parent !== null) tables.changes.touch(parent, tables.processInstances.find(parent)?.definition);
   return row;
 }
@@ -136,8 +136,8 @@ export function assignBusinessId(
 }
 
 /**
- * Records the position of the command that began terminating the instance. The position of the instance's own event would be too
- * late, because a modification terminates the last elements first, and they belong to the termination too.
+ * Records the log position of the command that began terminating the instance. The instance's own terminating event can come too
+ * late to mark that beginning: a modification first terminates the last active elements, and only then the instance.
  */
 function beginTermination({ statements }: Tables, { key, sourceRecordPosition = -1 }: Event): void {
   if (sourceRecordPosition >= 0)

@@ -23,7 +23,8 @@ function flowTaken(tables: Tables, event: Event): void {
 }
 
 /**
- * Undoes the count of a flow whose waiting token a migration has moved. The token is counted again on the new definition's flow.
+ * Decrements how often a sequence flow was taken, because a migration has moved the token that waited on it. The token is counted
+ * again on the flow of the new definition.
  */
 function flowDeleted(tables: Tables, { value, position }: Event): void {
   const flow = tables.elements.idOf(value.processDefinitionKey, value.elementId);

@@ -7,7 +7,7 @@ import type { AnyRecord, RecordOf } from '@grevy/protocol';
 type Completion = RecordOf<'JOB'> | RecordOf<'USER_TASK'>;
 
 export class Writers {
-  /** The last event that has named a running element instance. */
+  /** The most recent log event that shows which element instance the engine is running. */
   #last: RecordOf<'PROCESS_INSTANCE'> | RecordOf<'INCIDENT'> | Completion | undefined;
   #elementInstance = 0;
   #completed: Completion | undefined;

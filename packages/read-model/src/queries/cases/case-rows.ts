@@ -1,4 +1,4 @@
-/** Reads the values from which a case can get its name, for many process instances or user tasks at a time. */
+/** Reads the values that can serve as the display name of a process instance, for many instances or user tasks at a time. */
 import { type CaseSources, type CaseVariable, DISPLAY_NAME, IDENTIFIER_ENDINGS } from '@grevy/api/search';
 import { isNotDropped } from '../../entities/variables/row.js';
 import type { MaskedNames } from '../../masking/masked-names.js';
@@ -15,7 +15,7 @@ interface SubjectRow {
   readonly instance: number;
   /** The key of the root instance, or null unless the instance was called. */
   readonly root: number | null;
-  /** The element instance of a user task. This field and the next two are null for a process instance. */
+  /** The key of the user task's element instance. This field and the next two are null if the row is a process instance. */
   readonly scope: number | null;
   readonly taskName: string | null;
   readonly processName: string | null;
@@ -27,8 +27,8 @@ interface SubjectRow {
 
 export interface CaseRow extends SubjectRow, CaseSources {
   /**
-   * The local variable that may give the case its display name. For a user task it is the task's own variable, and for a process
-   * instance the first such local variable.
+   * The local variable that may serve as the display name of the process instance. If the row is a user task, it is the task's
+   * own variable. If the row is a process instance, it is the oldest suitable local variable.
    */
   readonly localVariables: readonly CaseVariable[];
 }
@@ -42,15 +42,15 @@ interface VariableRow {
   readonly value: string;
 }
 
-/** The variables of one process instance that may name a case. */
+/** The variables of one process instance whose values may serve as its display name. */
 interface NamingVariables {
   readonly own: CaseVariable[];
   /**
-   * The keys of the variables in the instance's root scope, including those whose current value is too long to serve as a case's
-   * name.
+   * The keys of the variables in the instance's root scope. They include variables whose current value is too long to be the
+   * instance's display name.
    */
   readonly ownKeys: number[];
-  /** The local variables by their scope, the oldest first. */
+  /** The local variables, keyed by their scope, in the order of their creation. */
   readonly local: Map<number, CaseVariable>;
 }
 

@@ -5,13 +5,13 @@ import type { Database } from '../../storage/sqlite.js';
 import { isType } from './event-rows.js';
 
 export interface Arrival {
-  /** The key of the correlation. Null for a signal. */
+  /** The key of the message's row in the table `correlations`. It is null for a signal. */
   readonly correlation: number | null;
   readonly position: number;
   readonly ms: number;
   /**
-   * The element instance that has subscribed. For a receive task or a plain catch event, it also receives the message or signal.
-   * In other cases, such as a boundary event, another element instance does.
+   * The key of the element instance that has subscribed. A receive task or an ordinary catch event receives the message or signal
+   * itself. With a boundary event, for example, the activity subscribes but the boundary event receives it.
    */
   readonly scope: number | null;
   readonly elementId: string;
@@ -27,8 +27,9 @@ const ARRIVALS = `
   FROM instanceNotes WHERE instance = ?1 AND kind = ${NoteKind.SIGNAL} ORDER BY position`;
 
 /**
- * Selects the element instances that can receive a message or a signal, in the order of their activation. The start event of an
- * event sub-process gets the position of that sub-process, because listeners may delay the event's own activation.
+ * The SQL that selects the element instances that can receive a message or a signal, in the order of their activation. The start
+ * event of an event sub-process is sorted by the activation of that sub-process, because listeners may delay the event's own
+ * activation.
  */
 const RECEIVERS = `SELECT key, (SELECT elementId FROM elements WHERE id = element) AS elementId,
     coalesce(iif(${isType('START_EVENT')},
@@ -74,8 +75,9 @@ interface Receiver {
 }
 
 /**
- * Matches each arrival of a message or signal with the element instance that received it. A boundary event, a start event or an
- * event after a gateway is activated only after the arrival, so these are matched with the arrivals in order.
+ * Matches each message or signal that has arrived with the element instance that received it. Some receivers are activated only
+ * after the arrival: boundary events, start events, and events after an event-based gateway. For each such element, its instances
+ * and its arrivals are paired in chronological order.
  */
 function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): ReadonlyMap<number, Arrival> {
   const elementIds = new Map(receivers.map(({ key, elementId }) => [key, elementId]));
@@ -88,8 +90,8 @@ function paired(arrivals: readonly Arrival[], receivers: readonly Receiver[]): R
       const queue = waiting.get(elementId);
       if (scope !== null && elementIds.get(scope) === elementId) pairs.set(scope, each);
       else if (queue?.[0]?.ms === ms) queue.push(each);
-      // A message or signal with a later timestamp replaces the element's queue. Anything still in that queue was never received,
-      // because the element was interrupted.
+      // A message or signal with a later timestamp replaces those that are still queued for this element. The element never
+      // received the queued ones, because it was interrupted.
       else waiting.set(elementId, [each]);
     }
   };

@@ -52,7 +52,9 @@ export const ELEMENT_TIMES: QueryDefinition<ElementTimesQuery, ElementTimes> = {
   mask: hasNoValues,
 };
 
-/** A multi-instance body is not counted, because its inner instances are. */
+/**
+ * The element type of a multi-instance body. Bodies are left out of the times, because their inner instances are already counted.
+ */
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
 
 function elementTimes(database: Database, query: ElementTimesQuery, access: Access): ElementTimes {
@@ -127,8 +129,8 @@ function ofPeriod(
   nowMs: number,
 ): ElementTimes {
   const selectStarted = database.prepare<{ keys: string | null }>(STARTED_IN_HOUR);
-  // From each hour, sample the instances that are in the middle of its start order. The first ones are often scheduled instances,
-  // which start on the hour and would dominate the sample.
+  // For each hour, sort the instances by start time and sample from the middle. The first instances of an hour were often started
+  // by a timer on the hour, and would dominate the sample.
   const { total, instances } = sampleOf(
     hourlyCountsOf(database, versions, period, `measure = ${Measure.STARTED}`),
     ({ definition, hour, n }, size) =>

@@ -15,7 +15,7 @@ export interface JobQueue extends JobGroup {
   /** 1 if a policy limits the activations of the jobs. */
   readonly isLimited: number;
   readonly isPaused: number;
-  /** When the holder last activated or extended one of the jobs. */
+  /** The last time at which the worker activated one of these jobs or extended its timeout. */
   readonly heldSinceMs: number | null;
   /** The time at which the longest-held of these jobs was last activated or had its timeout extended. */
   readonly longestHeldSinceMs: number | null;
@@ -24,8 +24,8 @@ export interface JobQueue extends JobGroup {
 const COUNTS = `count(*) AS count, min(createdMs) AS oldestMs FROM jobs INDEXED BY runnableJobs WHERE ${IS_RUNNABLE_JOB}`;
 
 /**
- * The query that counts waiting and activated jobs by type and element. The groups of activated jobs are sorted first, so that
- * they survive the row limit: they show which workers are busy.
+ * The query that counts waiting and activated jobs by type and element. The groups of activated jobs show which workers are busy.
+ * They are sorted first, so that the row limit does not cut them off.
  */
 export const JOB_QUEUES = problemGroupsQuery<JobQueue, JobQueuesQuery>(
   (database, { limit, withPaused = false }, visible) =>

@@ -1,7 +1,7 @@
 /**
  * Keeps masking effective in a restarted process instance. Masking also hides any text that repeats an earlier value of a masked
- * variable (ADR 149), but the new instance does not have the original's earlier values. They are therefore copied if they still
- * occur in its variables. This covers all variables, because which ones are masked can change.
+ * variable (ADR 149). The new instance lacks the original's earlier values, so those that still occur in its variables are copied
+ * to it. This is done for all variables, because the masking settings can change later.
  */
 import { append, groupBy } from '@grevy/protocol/group-by';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
@@ -13,8 +13,8 @@ import { TERMINATED } from '../../storage/states.js';
 type Copy = Pick<WrittenValue, 'name' | 'value'>;
 
 /**
- * Returns the original instance's earlier variable values that occur again in its restarted instance, so that masking still
- * recognizes them there. The result is a JSON list of `WrittenValue`.
+ * Returns the earlier variable values of the original instance that also occur in the restarted instance. Masking needs them to
+ * keep hiding those occurrences. The result is a JSON list of `WrittenValue`.
  * @param texts further strings of the new instance, besides its variables, that may contain such values
  */
 export function repeatedValuesOf(
@@ -40,8 +40,8 @@ export function repeatedValuesOf(
     for (const prefix of finder.prefixesIn(text)) repeated.add(prefix);
 
   const partsOf = ({ value }: Copy) => [
-    // An object or list that the restart copies is also stored as a whole. Its single values may be too short for masking to look
-    // for, but masking can still recognize the whole text.
+    // If the restart copies an object or a list, its whole JSON text is stored too. The values inside it may be too short for
+    // masking to search for, but masking can still recognize the whole text.
     ...(isStructure(value) && copied.has(value) ? [value] : []),
     ...leavesOf(value, (scalar) => repeated.has(prefixOf(scalar))),
   ];

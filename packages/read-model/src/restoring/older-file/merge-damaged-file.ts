@@ -20,9 +20,9 @@ export interface SalvageOptions extends Omit<MergeOptions, 'deletions'> {
 export interface SalvageResult extends MergeResult, Pick<Salvaged, 'damagedTables'> {}
 
 /**
- * Merges a damaged file into its replacement, whose gaps must have been filled from the engine's state. The merge is tried only
- * once, unless the process ends meanwhile.
- * @returns undefined if the new file has no gap
+ * Merges the readable rows of a damaged database file into the file that has replaced it. The running instances must already have
+ * been restored into the new file from the engine's state. The merge is tried only once, unless the process ends during it.
+ * @returns undefined if the new file has no gap in its history
  * @throws when nothing could be saved
  */
 export async function mergeDamagedFile(

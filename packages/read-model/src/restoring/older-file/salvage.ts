@@ -130,8 +130,8 @@ function copyTable(damaged: Database, database: Database, table: string): boolea
   if (forReadableRows(damaged, table, insert)) return true;
   const numbered = NUMBERED_TABLES[table];
   if (numbered === undefined) return false;
-  // Other tables refer to this table's ids, so one lost page would make many rows unusable. Recover the ids from the unique
-  // index, which has a second copy.
+  // Other tables refer to this table's ids, so one lost page would make many of their rows unusable. The table's unique index has
+  // a second copy of the ids, so they are recovered from there.
   const uniqueKey = numbered.uniqueKey.join(', ');
   try {
     insert(

@@ -45,9 +45,9 @@ export function answersOperation(operations: readonly Operation[]): Operation {
         questions.map((query) => responseTo(query, router, batched)),
         runtime,
       );
-      // Some queries were too slow for this response, and the web page will repeat each of them as a separate request. They keep
-      // running, so that this request can take the result from the response cache. They are aborted when the cache's lifetime is
-      // over.
+      // Some queries were too slow for this response, so the web page will send each of them again as a separate request. The
+      // slow queries keep running, so that those later requests find the results in the response cache. They are aborted after
+      // the cache's lifetime.
       if (answers.includes(ASK_ALONE)) runtime.after(RESPONSE_CACHE_MS, () => wanted.abort());
       return { answers };
     },

@@ -1,4 +1,4 @@
-/** Lists and deletes documents, such as those whose case has left the history (ADR 140). */
+/** Lists and deletes documents, such as those whose process instance has been removed from the history (ADR 140). */
 import { type DocumentPage, documentPage, documentSelection } from '@grevy/api';
 import { authorize } from '@grevy/gateway';
 import { changeOfRoute } from '../../audit/route-changes.js';

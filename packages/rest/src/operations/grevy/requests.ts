@@ -1,4 +1,4 @@
-/** What a requester needs: the processes that they may start, and the instances that they have started. */
+/** The operations that list the processes that a person may start, and the instances that the person has started. */
 import { listOf, object, requestPage, requestSearch, requestWithHistory, startableProcess } from '@grevy/api';
 import { perResource } from '@grevy/protocol';
 import { noSuch } from '../../entity.js';

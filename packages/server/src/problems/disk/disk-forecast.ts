@@ -87,8 +87,8 @@ function futureGrowth(
       began = start;
   const hoursToLevel = began + retentionHours - now;
   if (hoursToLevel > -2 * periodHours) return (hours) => rate * Math.max(0, Math.min(hours, hoursToLevel));
-  // By now, retention should remove data as fast as it is added. If the data still grows, that has another cause, such as
-  // instances that never end, so the latest growth rate is projected without a limit.
+  // The growth began more than a retention period ago, so retention should by now remove data as fast as it is added. Any further
+  // growth has another cause, such as instances that never end. It is therefore assumed to continue for ever at its latest rate.
   const [latestRate = 0] = growthsOf(bytes, now, periodHours, 1);
   return (hours) => hours * Math.max(0, Math.min(rate, latestRate));
 }

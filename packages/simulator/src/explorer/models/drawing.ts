@@ -7,6 +7,6 @@ export interface Drawing {
   readonly graph: ProcessGraph;
   /** The IDs of the processes that this one may call. */
   readonly callableIds: readonly string[];
-  /** Whether the model may use features that are newer than Zeebe 8.3. Otherwise it gets the first semantics level. */
+  /** Whether the generated model may use features that are newer than Zeebe 8.3. */
   readonly isModern: boolean;
 }

@@ -15,8 +15,8 @@ const LASTING_TABLES = new RegExp(
   `^(${[
     '(process|decision|form|resource|tagged)-(definitions|requirements|requirements-versions|versions)',
     'decisions|forms|resources|deleted-resources',
-    // These tables may be non-empty because they also hold the rows of start events. Leftover rows of instances are found by a
-    // separate check of each row's owner.
+    // These tables may be non-empty after all instances have ended, because they also hold the rows of start events. A separate
+    // check finds rows in them that ended instances have left behind.
     'message-start-event-subscriptions|(signal|conditional)-subscriptions|timers|paused-schedules',
     'messages|idempotency-keys|ended-.*|batch-operations|history-deletion.*|cluster-variables.*|global-listeners',
     'job-(policies.*|queues|permit-.*)',
@@ -89,8 +89,8 @@ export function checkWaitStates(product: Product): void {
 }
 
 /**
- * Returns the instances that may be idle in the middle of a step, because a suspension or an incident in their hierarchy has
- * deferred that step.
+ * Returns the process instances that may rest in the middle of a transition, because one of their commands has been deferred. A
+ * suspension or an incident in their call hierarchy can cause that.
  */
 export function instancesWithDeferredSteps(product: Product): readonly Key[] {
   const keepers = product.partitionIds.flatMap((id) => {
@@ -109,8 +109,8 @@ export function instancesWithDeferredSteps(product: Product): readonly Key[] {
 }
 
 /**
- * Checks that each start message lock belongs to the process in which its instance runs. A misplaced lock would allow a second
- * instance of one process, and block the other process.
+ * A message that starts an instance locks its correlation key for that process. This checks that each lock belongs to the process
+ * in which its instance runs. A misplaced lock would allow a second instance of one process, and block the other process.
  */
 export function checkStartLocks(product: Product): void {
   const instances = rowsOf(product, (state) => state.elementInstances);

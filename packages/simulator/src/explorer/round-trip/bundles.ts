@@ -43,8 +43,8 @@ export async function readBundle(product: Product, reader: Reader): Promise<Bund
     (await readWhole(recorded, 'resources')).filter(isSearchable),
     (await readWhole(searched, 'resources')).filter(isSearchable),
   );
-  // Searches show no messages and only some resources, so both are taken from the records instead. The imported copy then has all
-  // that it needs to behave like the source.
+  // The search API shows no messages and only some deployed resources, so both are taken from the log records instead. The
+  // imported installation then has everything that it needs to behave like the source.
   const isUnsearchable = (name: string) => name === 'resources' || name === 'messages';
   const rejected = (await readWhole(searched, 'hierarchies')).filter(({ entries }) => entries.length === 0);
   const rejectedKeys = new Set(rejected.map(({ rootKey }) => rootKey));
@@ -78,8 +78,8 @@ export function exportedRecords(product: Product): readonly AnyRecord[] {
 }
 
 /**
- * Returns a filter that drops the import entries of type DELETED_VERSION for processes whose history was deleted too. Searches
- * cannot show those versions, so a bundle that is read from searches lacks them.
+ * Returns a filter for import entries. It drops the DELETED_VERSION entries of processes whose history was deleted too. The
+ * search API cannot show those versions, so an import bundle that is built from searches lacks them.
  */
 function notErasedIn({ records }: Product): (entry: ResourceEntry) => boolean {
   const erasedKeys = new Set(

@@ -40,8 +40,8 @@ const EXPECTED_REJECTIONS: Readonly<Record<Reader, readonly string[]>> = {
 };
 
 /**
- * The kinds of import findings that only warn that the source might have state which the reader cannot see. In the explorer's
- * scenarios no such state is missed, so instances with these findings are still compared.
+ * The kinds of import findings that are only precautions: the source might have state that the import cannot see. The explorer's
+ * scenarios have no such state, so instances with these findings are still compared.
  */
 const DOUBTS: readonly string[] = ['unseen-state', 'unseen-messages', 'missing-resource', 'not-in-searches'];
 
@@ -50,7 +50,8 @@ export interface RoundTripCounts {
   readonly compared: number;
   readonly inexact: number;
   /**
-   * The number of instances that the import still claimed to reproduce exactly when it read from a deliberately damaged source.
+   * The number of instances that were imported from a deliberately damaged source, and that the import nevertheless reported as
+   * exact.
    */
   readonly damaged: number;
 }

@@ -31,7 +31,10 @@ type Draw = () => Action | undefined;
 const FEWEST_STEPS = 50;
 const MOST_STEPS = 150;
 const SHARE_OF_WRONG_KEYS = 0.08;
-/** Matches the creating operations that a scenario may begin with, so that later operations on such entities can succeed. */
+/**
+ * Matches the operations that create entities such as documents. A scenario may begin with them, so that its later operations
+ * find such entities.
+ */
 const CREATIONS =
   /^POST \/(documents|mapping-rules|global-task-listeners|cluster-variables\/(global|tenants\/.*))$/;
 const STARTS = /^(POST \/process-instances|CreateProcessInstance(WithResult)?)$/;

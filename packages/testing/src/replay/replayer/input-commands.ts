@@ -52,7 +52,8 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
     targetElementId !== undefined &&
     targetElementId !== model?.noneStartEvent?.id
   ) {
-    // The variables of the triggering message, signal or condition are recovered from the start event's first local variables.
+    // A message, signal or condition has started the instance. Its variables are reconstructed from the first local variables
+    // that were written to the start event.
     const receiver = startEvent ?? start;
     const variables = documentOf(
       writesBehind(events, receiver).filter(({ scopeKey }) => scopeKey === receiver.key),
@@ -77,7 +78,8 @@ export function startOf(start: RecordOf<'PROCESS_INSTANCE'>, { events, definitio
 }
 
 /**
- * Returns the id that the start event had at the start. It may differ if the instance was migrated while its start listeners ran.
+ * Returns the ID that the start event had when the instance started. The record may show another ID, if the instance was migrated
+ * while its start listeners ran.
  */
 function idAtStart(
   { position, value: element }: RecordOf<'PROCESS_INSTANCE'>,
@@ -151,8 +153,8 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
         : draft(input.valueType, 'ASSIGN', key, { businessId });
     }
     case 'PROCESS_INSTANCE': {
-      // The recorded termination may come from a runtime instruction instead of a cancellation. The replay has then queued the
-      // termination by itself, and no CANCEL is sent.
+      // The recorded termination may have been caused by a runtime instruction and not by a cancellation. In that case the
+      // replay's engine has already queued the termination, so no CANCEL command is needed.
       const key = ownKey(input.key);
       return engine.isWaiting('TERMINATE_ELEMENT', key)
         ? undefined
@@ -185,8 +187,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
     return draft('JOB', 'THROW_ERROR', key, { errorCode, errorMessage, variables });
   if (job.intent === 'CANCELED' && job.value.jobKind === 'BPMN_ELEMENT')
     return draft('JOB', 'CANCEL', key, {});
-  // If a recorded batch begins by canceling a listener's job, its command was a second cancellation of the process instance (ADR
-  // 221).
+  // This recorded batch begins with the cancellation of a listener's job. The command that causes this is a second request to
+  // cancel the process instance (ADR 221).
   if (job.intent === 'CANCELED')
     return draft('PROCESS_INSTANCE', 'CANCEL', context.ownKey(job.value.processInstanceKey), {
       skipsListeners: hasSkippedListeners(job, context),
@@ -195,8 +197,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
 }
 
 /**
- * Infers whether a cancellation had the option `skipListeners`, which records do not show. It had the option if it canceled a job
- * that had no incident, or if the instance ended in the same batch. Neither happens without the option.
+ * Infers whether a cancellation had the option `skipListeners`, which records do not show. Only with that option does a
+ * cancellation cancel a listener's job that has no incident, or end the instance in the same batch.
  */
 function hasSkippedListeners(job: RecordOf<'JOB'>, { events }: InputContext): boolean {
   const batch = events.filter((event) => event.sourceRecordPosition === job.sourceRecordPosition);

@@ -12,7 +12,10 @@ import type { Recording } from './recording.js';
 import { ShadowEngine } from './shadow-engine.js';
 import { compareResults, REASONS, type Probe } from './volatile-results.js';
 
-/** The random values to try first. The extremes are included, because a rare branch usually lies at one end of the range. */
+/**
+ * The values that `random()` returns in the first replay attempts. `undefined` means a seeded random value. The extremes 0 and
+ * almost 1 are tried because a rare branch usually lies at one end of the range.
+ */
 const EXTREMES = [undefined, 0, 1 - Number.EPSILON];
 
 export class ReplayAttempts {
@@ -112,8 +115,8 @@ interface Attempt {
   readonly zone: string;
   readonly assumesRaces: boolean;
   /**
-   * For each command that draws random numbers, how many times its numbers have been redrawn. This count seeds the numbers, so
-   * that a replay is reproducible.
+   * For each command that uses random numbers, how often the replay has been retried with other numbers. The count is part of the
+   * random seed, so each attempt is reproducible.
    */
   readonly attempts: ReadonlyMap<number, number>;
   readonly probe?: Probe;

@@ -4,7 +4,7 @@
  */
 import type { JsonObject, JsonValue } from '@grevy/client';
 
-/** A number from 0 to below 1. */
+/** A function that returns a random number from 0 to below 1. */
 export type Random = () => number;
 
 export type ValueType =
@@ -57,8 +57,9 @@ export class Domain {
   }
 
   /**
-   * Returns the candidate values (the domain) of a known field, or of a list item if the key is an index. If a list was only read
-   * as in `items.amount`, the fields of its items are stored on the list's own domain, so that domain is returned.
+   * Returns the candidate values (the domain) of a known field, or of a list item if `key` is an index. A list may have no
+   * separate domain for its items, if it was only read through a path such as `items.amount`. The list's own domain is then
+   * returned, because it holds the items' fields.
    */
   partAt(key: string): Domain | undefined {
     return this.#fields.get(key) ?? (/^\d+$/.test(key) ? (this.#item ?? this) : undefined);
@@ -166,9 +167,9 @@ export class Domain {
   }
 
   /**
-   * Whether a path such as `items.amount` reads the field from each item of this value, so that the value is a list. If no other
-   * expression shows that, plural names decide: `items` in `sum(items.amount)` is a list, but `order` in `sum(order.amounts)` is
-   * not.
+   * Whether this value is a list, so that a path such as `items.amount` reads the field from each of its items. If no other
+   * expression settles that, the guess is based on plural names. In `sum(items.amount)`, `items` is a list. In
+   * `sum(order.amounts)`, `order` is not.
    */
   #isProjected(ownName: string): boolean {
     if (this.#declared !== undefined) return false;

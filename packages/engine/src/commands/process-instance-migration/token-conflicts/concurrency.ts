@@ -6,7 +6,8 @@ import { memoized } from '@grevy/forms';
 import { closure, forkedFlowsOf, type Spend, type TokenNode } from './token-node.js';
 
 /**
- * Fills the `concurrent` set of each node, until the budget is spent.
+ * Finds for each node the other nodes that can have a token at the same time, and adds them to its `concurrent` set. It stops
+ * early if the work budget is spent.
  * @param sideEvents the non-interrupting boundary events
  */
 export function addConcurrency(
@@ -35,8 +36,8 @@ export function addConcurrency(
   const [sidePathOf, upstreamOf] = [pathsOf('later'), pathsOf('earlier')];
   const concurrentFlowsOf = memoized<TokenNode, Map<TokenNode, number>>(() => new Map());
   /**
-   * Whether a token can be at `node` while another one is at `other`. It is called once for each incoming flow of `node` that can
-   * have a token at the same time as `other`, so it can count these flows for a joining gateway.
+   * Whether a token can be at `node` while another token is at `other`. A joining gateway must wait for its incoming flows, so
+   * this counts the calls: there is one for each incoming flow that is concurrent with `other`.
    */
   const entersBeside = (node: TokenNode, other: TokenNode): boolean => {
     if (sideEvents.has(node)) return !sidePathOf(node).has(other);

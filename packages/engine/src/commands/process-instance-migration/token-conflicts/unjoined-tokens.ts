@@ -47,8 +47,8 @@ function consequenceOf(one: TokenNode, other: TokenNode): UnjoinedTokens | undef
   );
   const repeatedIds = common.flatMap(({ stepIds }) => stepIds);
   const matters = (node: TokenNode) => node.stepIds.length > 0 || node.gateway !== undefined;
-  // Normally the two tokens are on alternative paths, of which only one should run. That does not apply to an element without
-  // incoming flows, which can get a token only through a migration.
+  // The two tokens are assumed to be on alternative paths, of which only one should run. The exception is a token at an element
+  // without incoming flows, because only a migration can put a token there.
   const areAlternatives = one.previous.length > 0 && other.previous.length > 0;
   const later = areAlternatives
     ? [...ofOne, ...ofOther].filter((node) => node !== one && node !== other)

@@ -7,8 +7,8 @@ import { RULES_OF_REQUESTERS } from './requesters.js';
 import type { Rights } from './rights.js';
 
 /**
- * Matches the operations that may show other tenants. With authorizations, reading a tenant or its members needs a permission,
- * but no membership.
+ * Matches the operations whose responses may mention tenants that the caller does not belong to. With authorizations enabled,
+ * reading a tenant or its members needs a permission, but no membership in that tenant.
  */
 const ABOUT_IDENTITIES = / \/(tenants|authentication|grevy\/identity)/;
 /**
@@ -17,7 +17,7 @@ const ABOUT_IDENTITIES = / \/(tenants|authentication|grevy\/identity)/;
  */
 const THROUGH_TASK = /\{userTaskKey\}\/.*search$/;
 
-/** The rule for the items of a migration's dry run, which lists the instances that the caller may migrate. */
+/** The access rule for each instance that a migration's dry run lists. The caller must be permitted to migrate that instance. */
 const isSelectable: ItemRule = (item, rights, entities) => {
   if (item['fingerprint'] === undefined) return mayRead(item, rights, entities) !== false;
   const instance = entities.get(textOf(item['processInstanceKey']));

@@ -1,5 +1,5 @@
 /**
- * The access rules for commands that change identity data indirectly, such as granting a ready role, which creates
+ * The access rules for commands that change identity data indirectly. For example, granting a predefined role creates
  * authorizations.
  */
 import type { AnyRecord, RecordOf } from '@grevy/protocol';
@@ -27,8 +27,8 @@ const SCOPE_KINDS: Readonly<Record<string, string>> = {
 };
 
 /**
- * Whether a change of a ready role is valid: each changed authorization belongs to the role's owner, lies within its scopes, and
- * could have been changed by the caller directly.
+ * Whether granting or revoking a predefined ("ready") role was permitted. Each authorization that it changed must belong to the
+ * role's owner, and lie within the role's scopes. The caller must also be permitted to change authorizations directly.
  */
 export function changesReadyRole(
   { value: role }: RecordOf<'READY_ROLE'>,

@@ -35,7 +35,10 @@ const FIELDS: Readonly<Partial<Record<Type, Readonly<Record<string, Type>>>>> = 
 const MAX_DEPTH = 2;
 
 export interface DrawnCase {
-  /** The processes in the model language. The first process has the ID of the case. */
+  /**
+   * The generated processes, written in the simulator's model language. The first process has the ID that was passed to
+   * `drawCase`.
+   */
   readonly model: string;
   /** Maps each element and process to its own ID and the IDs of its enclosing elements and processes, including calling ones. */
   readonly ancestors: ReadonlyMap<string, readonly string[]>;

@@ -15,7 +15,10 @@ export interface SearchRules {
   readonly id: readonly string[];
   /** The key field that breaks ties in sorting. Without it, equal items may come in any stable order. */
   readonly key?: string;
-  /** The filter fields that do more than compare the item's field of the same name. */
+  /**
+   * Custom conditions for filter fields, by name. A filter field without an entry is simply compared with the item's field of the
+   * same name.
+   */
   readonly conditions?: Readonly<Record<string, Condition>>;
   /** The sort fields for which null comes last in both directions. For other fields, null is the lowest value. */
   readonly nullsLast?: readonly string[];
