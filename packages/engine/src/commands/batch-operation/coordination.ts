@@ -36,7 +36,10 @@ export function sendTo(
   processing.afterCommit({ kind: 'send-command', command });
 }
 
-/** Returns the number of partitions that take part in a batch operation. */
+/**
+ * Returns the number of partitions that take part in a batch operation. Partitions that were added after the operation began do
+ * not take part, because they have no instance from before the operation.
+ */
 export function partitionCountOf({ environment }: Processing, operation: BatchOperation): number {
   return Math.max(environment.partitionCount, operation.partitionCount);
 }
