@@ -35,8 +35,8 @@ export function idOfProperty({ property, elementId, name }: KeptProperty): strin
 }
 
 /**
- * Returns the conflict ID for an old form or called process that instances keep after a migration. For an element of the target
- * process itself, this equals the ID from `idOfProperty`, so accepting one ID covers both findings.
+ * Returns the ID of a migration conflict in which instances keep an old form or an old called process. `idOfProperty` returns the
+ * same ID if the element is in the target process itself, so the user has to accept the conflict only once.
  */
 export function idOfModel({ kind, calledProcessId, elementId }: KeptModel): string {
   return idOf(kind === 'form' ? 'FORM' : 'CALLED_PROCESS', calledProcessId ?? '', elementId);

@@ -83,8 +83,8 @@ export class Broker {
   #directory: DataDirectory | undefined;
   #configuration: ConfigurationSource | undefined;
   /**
-   * Whether the broker was started as part of a restored copy. The value is read once, so releasing the copy takes effect at the
-   * next start.
+   * Whether the installation was marked as a restored copy of another installation when this broker started. The mark is read
+   * only once, so removing it takes effect at the next start.
    */
   #isCopy = false;
   #configurationStore: ConfigurationStore | undefined;

@@ -45,8 +45,8 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
   logMembership(cluster.configuration, settings, logger);
   const partitionIds = partitionsToOpen(cluster.configuration.current, nodeId);
   const nodeIds = new NodeIds({ nodeId, member, channel: cluster.channel, runtime });
-  // A broker's settings and node ID are normally checked when it opens a log. A broker without active partitions might never open
-  // one, for example if the move of a replica to it is cancelled. It is therefore checked here.
+  // A broker's settings and node ID are normally checked when it opens a log. A broker without active partitions may never open a
+  // log, so its settings and node ID are checked here.
   if (activePartitionsOf(cluster.configuration.current, nodeId).length === 0) {
     try {
       await cluster.refuseOtherSettings();

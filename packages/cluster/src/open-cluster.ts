@@ -62,8 +62,8 @@ export interface ClusterBootstrap {
 /** The part of the cluster's interface that replica threads have too. */
 export interface ClusterStreams {
   /**
-   * Resolves when the `nats-server` of this broker takes part in JetStream, or is known not to be a member. Logs, metadata and snapshots wait for it by
-   * themselves.
+   * Resolves when this broker's `nats-server` has joined JetStream, or when the broker is known not to be a cluster member. The
+   * methods that open logs, metadata and snapshots await this promise themselves.
    * @throws {ClusterError} SETTINGS when the broker does not belong to the cluster, SERVER_FAILED, CLOSED
    */
   readonly admitted: Promise<void>;
@@ -75,10 +75,10 @@ export interface ClusterStreams {
    */
   refuseOtherSettings(): Promise<void>;
   /**
-   * Opens the log of one of this broker's partitions. It waits until a majority of the log's replicas is available, or at the
-   * cluster's first start until all brokers are.
-   * @param statePosition the position up to which this broker has the partition's state. If the broker has state, or passes
-   * `existing`, a missing log is not recreated.
+   * Opens the log of one of this broker's partitions. It waits until a majority of the log's replicas is available. At the
+   * cluster's first start, it waits for all brokers.
+   * @param statePosition the log position of this broker's state. If the broker has state, or passes `existing`, a missing log is
+   * not recreated.
    * @throws {ClusterError} SETTINGS, OTHER_STREAM, LOST_LOG, CLOSED
    */
   log(partitionId: number, statePosition?: number | 'existing'): Promise<PartitionLog>;
@@ -107,28 +107,36 @@ export interface ClusterStreams {
    */
   readonly logFollowers: (partitionId: number) => Promise<readonly StreamFollower[]>;
   readonly natsReport: NatsOfBroker['report'];
-  /** Opens the snapshot store of a partition. It waits for a majority and throws as the method `log` does. */
+  /**
+   * Opens the snapshot store of a partition. Like `log`, this method waits for a majority of replicas, and throws the same
+   * errors.
+   */
   snapshots(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Opens the store that holds the read model of a single broker that was converted to this cluster. That data is kept until the
-   * partition's next snapshot. The method waits and throws as the method `log` does.
+   * Opens the store through which a single broker that is converted to a cluster passes on its read model. The store keeps that
+   * data until the partition's next snapshot. Like `log`, this method waits for a majority of replicas, and throws the same
+   * errors.
    */
   importedHistory(partitionId: number): Promise<SnapshotStore>;
   /**
-   * Stores the cluster's bootstrap configuration. A broker that is converting a single broker's data into a cluster postpones
-   * this until it calls this method. It waits for a majority of replicas, and throws the same errors as `log`.
+   * Stores the cluster's bootstrap configuration. While a single broker's data is being converted into a cluster, that
+   * configuration is not stored until this method is called. Like `log`, the method waits for a majority of replicas, and throws
+   * the same errors.
    */
   bootstrap(): Promise<void>;
   /** Returns the size of a partition's log. */
   logSize(partitionId: number): Promise<LogSize>;
   /**
-   * Opens the metadata that a partition's replicas store for their successors. It waits for a majority and throws as the method
-   * `log` does.
+   * Opens the metadata in which a partition's replicas store information for their successors. Like `log`, this method waits for
+   * a majority of replicas, and throws the same errors.
    */
   metadata(partitionId: number): Promise<PartitionMetadata>;
   /** The documents of the cluster, in a stream on the brokers of partition 1. */
   readonly documents: JetStreamObjects;
-  /** Creates the stream of documents unless it exists. It waits for a majority and throws as the method `log` does. */
+  /**
+   * Creates the JetStream stream for documents unless it exists. Like `log`, this method waits for a majority of replicas, and
+   * throws the same errors.
+   */
   ensureDocuments(): Promise<void>;
   readonly channel: ClusterChannel;
   /** How other threads reach the `nats-server` beside the broker; undefined where it has none. */

@@ -27,7 +27,8 @@ export class UpgradeWindow {
   }
 
   /**
-   * Waits for the admission of a starting broker, and for a heartbeat of each other broker that is running.
+   * Waits until this starting broker is admitted to the cluster and has checked the versions of the other running brokers. It
+   * learns their versions from their heartbeats.
    * @throws {ClusterError} SKIPPED_VERSION, or the error of the admission
    */
   async untilChecked(admitted: Promise<void>, otherNodeIds: readonly number[]): Promise<void> {

@@ -19,7 +19,10 @@ const schemaStrategy: Input<void> = (value, path) => {
   if (type !== 'noSchema') throw new ConnectorInputError(`The schema strategy is '${type}'. ${UNSUPPORTED}`);
 };
 
-/** Rejects `avro.schema`, with which older templates select Avro instead of a schema strategy. */
+/**
+ * Rejects the input `avro.schema`, because Avro is not supported. Older element templates set this input, where newer ones set a
+ * schema strategy.
+ */
 const avro: Input<void> = (value, path) => {
   const { schema } = input.object({ schema: input.optional(input.json) })(value, path);
   if (schema !== undefined) throw new ConnectorInputError(UNSUPPORTED);

@@ -48,8 +48,8 @@ export class StartOffsets {
   }
 
   /**
-   * Commits the start offsets of the assigned partitions. Otherwise, a consumer that fails at its first message would skip that
-   * message at its next start.
+   * Commits the start offsets of the assigned Kafka partitions. Without a committed offset, a restarted consumer could start at
+   * the end of the topic. It would then skip a first message that it had failed to process.
    */
   async commit(consumer: Consumer, assigned: readonly number[], log: InboundContext['log']): Promise<void> {
     const { topic, groupId, reset } = this.subscription;

@@ -39,9 +39,9 @@ export function secretNamesOf(expression: string): readonly string[] {
 }
 
 /**
- * Yields the references to secrets in a node of the syntax tree, each with its kind of use. If a reference is nested in several
- * constructs, such as a list inside a function call, the outermost construct decides the kind. Constructs that pass the value on
- * unchanged do not count.
+ * Yields the references to secrets in a node of the syntax tree, each with the way in which it is used. If a reference is nested,
+ * as in a list inside a function call, the outermost construct decides the kind of use. A construct that passes the value on
+ * unchanged, such as a branch of `if`, is ignored for that.
  */
 function* usesIn(node: Node, kind: SecretUseKind, isInBranch: boolean): Generator<SecretUse> {
   const within = (inner: SecretUseKind): SecretUseKind => (kind === 'passed' ? inner : kind);

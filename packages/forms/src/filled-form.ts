@@ -61,8 +61,8 @@ export class FilledForm {
     for (let round = 0; ; round++) {
       const changed = this.#evaluateRound();
       if (changed.length === 0) return;
-      // If a person's input makes its own field hidden, the field would alternate between shown and hidden forever. That input is
-      // discarded.
+      // A value that a person has entered may hide its own field. The field would then alternate between shown and hidden
+      // forever, so the entered value is discarded.
       if (round > settlingRounds) for (const field of changed) if (field.isHidden) field.discardEntries();
       // Give up if the values never settle. The limit on rounds grows with the number of fields, because each row of a list may
       // depend on the next row, and so need one more round.

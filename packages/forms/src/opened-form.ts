@@ -28,8 +28,8 @@ export class OpenedForm implements FormState {
   constructor(readonly feel: FormFeel) {}
 
   /**
-   * Returns the value that a field shows when the form opens. While the analysis records which fields an expression reads, a
-   * field of the type `expression` returns its computed result instead.
+   * Returns the value that a field shows when the form opens. There is one exception while `#trace` is recording which fields are
+   * read: for a field of the type `expression`, the computed result is returned.
    */
   read(instance: FieldInstance): FeelValue {
     this.#inputs?.add(instance);

@@ -24,7 +24,7 @@ export interface FoundStep {
 export type AwaitStep = (request: NextStepRequest, access: Access, signal: AbortSignal) => Promise<FoundStep>;
 
 export class StepWaits {
-  /** The open waits of each user or client, the oldest first. */
+  /** For each user or client, the open requests that wait for a process instance's next step. The oldest request is first. */
   readonly #open = new Map<string, Set<AbortController>>();
   #count = 0;
   #isClosed = false;

@@ -72,7 +72,7 @@ export class LocalLeadership {
   }
 }
 
-/** The error for a log that has lost a batch which was read from it earlier. */
+/** Returns the error for a log that no longer contains a batch, although that batch was read from it earlier. */
 export function lostBefore(cursor: LogCursor, end: LogCursor): LogError {
   return new LogError(
     'LOST',

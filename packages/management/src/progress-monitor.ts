@@ -12,8 +12,8 @@ export interface Stall {
   /** The description of the stall. It completes a sentence that begins with `subject`. */
   readonly reason: string;
   /**
-   * Whether the stall makes the process unready. It is false if clients would be no better off with another process. The process
-   * is unhealthy either way.
+   * Whether the stall also fails the readiness probe. It is false if clients would be no better off with another server. A stall
+   * always fails the health probe.
    */
   readonly affectsReadiness: boolean;
 }

@@ -27,7 +27,10 @@ export interface ReportedKeptValue extends Reach {
   readonly kind: KeptValueKind;
   readonly name: string;
   readonly elementId: string;
-  /** The first element instance that the request affects. `changedScopeKey` is the first one in which the value changes. */
+  /**
+   * The key of the first element instance that the correction affects. `changedScopeKey` is the key of the first element instance
+   * whose value actually changes.
+   */
   readonly scopeKey: Key;
   readonly changedScopeKey?: Key | undefined;
   readonly isRefreshable: boolean;
@@ -65,8 +68,8 @@ export interface ReportedEdit {
 
 export interface ReportedField extends ReportedPart {
   /**
-   * The path of the input mapping through which the failed step reads this field. It is empty if the step reads the field
-   * directly.
+   * If the failed element reads this field through an input mapping, this is the path of that input. It is empty if the element
+   * reads the field directly.
    */
   readonly input: readonly PathStep[];
   /**

@@ -32,19 +32,19 @@ export const MAX_ECHOED_INPUT_LENGTH = 2_000;
 /** A packet of a remote bus accepts no further entries once it has this many bytes. */
 export const MAX_PACKET_BYTES = 1024 * 1024;
 
-/** A bus starts to delay and batch commands once its peer has at least this many commands in flight. */
+/** A message bus starts to delay and batch commands once the receiver has at least this many commands in flight. */
 export const MIN_COMMANDS_TO_GATHER = 16;
 
 /**
- * A bus delays commands in order to batch them. The delay is this time for each command that the receiver is still working on,
- * which is about how long a partition needs per command.
+ * A message bus delays commands in order to batch them. The delay is this value times the number of commands that the receiver is
+ * still working on. The value is roughly the time that a partition needs for one command.
  */
 export const GATHERING_MS_PER_COMMAND = 0.1;
 
 /** The longest time for which a bus delays commands in order to batch them. */
 export const MAX_GATHERING_MS = 25;
 
-/** The maximum number of entries in a packet, whose count field has 16 bits. */
+/** The maximum number of entries in a packet of the message bus. The packet's count field has 16 bits. */
 export const MAX_PACKET_ENTRIES = 2 ** 16 - 1;
 
 /** The furthest that a clock can be moved from 1970, in milliseconds. This is the range of a `Date`. */
@@ -66,9 +66,10 @@ export const MAX_CACHED_PERMISSIONS = 16;
 export const MIN_SHARED_JSON_LENGTH = 48;
 
 /**
- * A job record may refer to a variable's value in an earlier record instead of repeating it (ADR 244). That record must lie
- * within the last `RECENT_VARIABLES_RECORDS` records, and within the last `RECENT_VARIABLES_LENGTH` characters of long values.
- * Each value counts `RECENT_VARIABLE_OVERHEAD` extra characters. Stored logs rely on these numbers, so they must not change.
+ * A job record may refer to a variable value in an earlier log record instead of repeating it (ADR 244). These numbers limit how
+ * far back that value may lie: at most `RECENT_VARIABLES_RECORDS` records, and at most `RECENT_VARIABLES_LENGTH` characters of
+ * long values, where each value counts `RECENT_VARIABLE_OVERHEAD` extra characters. Stored logs rely on these numbers, so they
+ * must not change.
  */
 export const RECENT_VARIABLES_RECORDS = 250_000;
 export const RECENT_VARIABLES_LENGTH = 16 * 1024 * 1024;
@@ -81,8 +82,8 @@ export const RECENT_VARIABLE_OVERHEAD = 256;
 export const IMPORT_KEY_GAP = 2 ** 36;
 
 /**
- * After a restore, a log may skip a range of positions (ADR 76). Each skip is larger than this number, so a larger distance
- * between two positions can be recognized as a skip. That many real records would need 400 GB.
+ * After a restore, the positions of a log may jump ahead (ADR 76). Each jump is larger than this number, so a larger distance
+ * between two positions is taken to be a jump. Real records are unlikely to span that distance, because they would need 400 GB.
  */
 export const MIN_SKIPPED_POSITIONS = 2_000_000_000;
 
@@ -109,8 +110,8 @@ export const MAX_ERROR_ITEMS = 20;
 export const MAX_THROWN_OBJECT_DEPTH = 2;
 
 /**
- * The maximum number of incidents in one correction. All variables that the correction recomputes for their elements must fit
- * into one batch of records.
+ * The maximum number of incidents that one variable correction may cover. The correction recomputes the variables of the
+ * incidents' elements, and all of those must fit into one batch of records.
  */
 export const MAX_CORRECTED_INCIDENTS = 5_000;
 

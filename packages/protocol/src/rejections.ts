@@ -9,8 +9,8 @@ export const REJECTION_TYPES = {
   PROCESSING_ERROR: { id: 4, grpcStatus: 'INTERNAL' },
   EXCEEDED_BATCH_RECORD_SIZE: { id: 5, grpcStatus: 'UNKNOWN' },
   /**
-   * The sender lacks a permission (spec 32 §4). Brokers that are too old to know this type never see it, because only commands
-   * that carry permissions can be rejected with it.
+   * The sender lacks a permission (spec 32 §4). Only commands that carry permissions can be rejected with this type. Older
+   * brokers that do not know the type never get such commands.
    */
   FORBIDDEN: { id: 7, grpcStatus: 'PERMISSION_DENIED' },
   /** The rejection type of a record that is not a rejection. */

@@ -15,8 +15,8 @@ export function isGenericFile(path: string, content: Uint8Array): boolean {
 }
 
 /**
- * Returns the resource name for a file. A generic file is named without its directories, because tasks link it by name and that
- * name must not depend on where the project is checked out.
+ * Returns the resource name under which a file is deployed. For a file that is not a BPMN, DMN, form or RPA file, the directories
+ * are removed. Tasks link such a file by its name, so the name must not depend on where the project is checked out.
  */
 export function resourceNameOfFile(path: string, content: Uint8Array): string {
   return isGenericFile(path, content) ? path.replace(/^.*[/\\]/s, '') : resourceNameOf(path);

@@ -1,6 +1,6 @@
 /**
  * Lazily decodes the records of a stored batch, because most exporters need only the JSON of some records and skip the rest.
- * Invariant: a record's JSON is byte for byte what `recordToJsonIn` returns, but it is produced much faster, without creating
+ * Invariant: this file produces the same JSON bytes for a record as `recordToJsonIn`, but much faster, because it creates no
  * objects or strings.
  */
 import { BatchReader } from './codec/batch-reader.js';
@@ -232,14 +232,14 @@ const json = new JsonBytes();
 const MAX_VALUE_TYPE_ID = 255;
 
 /**
- * The byte range of the JSON of the last value of each value type, indexed by its ID. Records that repeat that value reuse the
- * range.
+ * For each value type ID, the byte range in which the JSON of the latest record value of that type lies. If the next record of
+ * the type has the same value, it reuses that range.
  */
 const valueStarts = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 const valueEnds = new Uint32Array(MAX_VALUE_TYPE_ID + 1);
 /**
- * For each value type ID, a flag about the last value of that type in the batch. It is 1 if the record format may omit some of
- * that value, depending on its content.
+ * For each value type ID, a flag about the latest record value of that type. The flag is 1 if the exporter's record format might
+ * omit that value, wholly or partly, depending on its content.
  */
 const valueDecides = new Uint8Array(MAX_VALUE_TYPE_ID + 1);
 

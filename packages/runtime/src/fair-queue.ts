@@ -4,7 +4,7 @@
  */
 
 export class FairQueue<Item> {
-  /** The items that belong to this queue itself, and not to the queue of one of its owners. */
+  /** The items that were added without an owner. Items with an owner are in the nested queues of `#byOwner`. */
   readonly #items: Item[] = [];
   /** The queue of each owner, in the order of their turns. */
   readonly #byOwner = new Map<string, FairQueue<Item>>();
@@ -47,8 +47,8 @@ export class FairQueue<Item> {
     const queue = this.#byOwner.get(owner);
     if (queue === undefined) return;
     this.#byOwner.delete(owner);
-    // An owner's empty queue is dropped only now, and not when its last item is taken. Until the next turn, it must remember
-    // which of its sub-owners, such as a tenant's users, was served last.
+    // An owner's empty queue is dropped only here, at the next turn, and not when its last item is taken. New items may arrive in
+    // between. The queue must then still know which sub-owner, such as a user of the tenant, it served last.
     if (queue.size > 0) this.#byOwner.set(owner, queue);
   }
 }

@@ -44,7 +44,7 @@ export class LogWindow {
   }
 }
 
-/** Writes a line. The note is empty, or has to be appended to the line's message. */
+/** Writes a log line. The function must append `note`, which may be empty, to the message of that line. */
 export type WriteLine = (note: string) => void;
 
 interface Kind {

@@ -51,8 +51,8 @@ async function createLock(directory: string): Promise<FileHandle> {
   try {
     if (await tryLock(lock)) await rename(unnamed, join(directory, LOCK));
   } catch {
-    // If locking is not supported, the lock file keeps its temporary name. Other processes never remove a directory that has no
-    // lock file.
+    // If the file system does not support locks, the file is not renamed, so the directory has no lock file. That is safe,
+    // because other processes never remove a directory without a lock file.
   }
   return lock;
 }

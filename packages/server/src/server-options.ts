@@ -23,7 +23,7 @@ export interface ServerOptions {
   readonly advertisedHost?: string | undefined;
   /** The broker port that the topology shows to clients. Nothing listens on it. */
   readonly advertisedPort?: number;
-  /** The host of the management port. The default is `host`. */
+  /** The host of the management port. It defaults to the option `host`. */
   readonly managementHost?: string | undefined;
   readonly managementPort: number;
   /** A path such as `/orchestration`, below which the management endpoints respond as well. */

@@ -72,7 +72,7 @@ interface KeyedStart {
 export class SimulatedClients {
   readonly process: SimulatedProcess;
   readonly gateway: ClusteredGateway;
-  /** Keys of instances whose creation, and whose message, were confirmed. */
+  /** The keys of the instances for which the cluster has confirmed both the creation and the publication of their message. */
   readonly confirmed: string[] = [];
   /** Keys of jobs whose completion was confirmed. */
   readonly completedJobs: string[] = [];

@@ -28,7 +28,7 @@ const PROCESS_IDS = ['polled-a', 'polled-b'];
 const PARTITION_IDS = [1, 2, 3];
 const TIMEOUT_MS = 10_000;
 const LONGEST_PAUSE_MS = 1500;
-/** The time within which a step has had all its effects while no faults are injected. */
+/** The time after which an action of the simulated clients must have taken full effect, if no faults are injected. */
 const STEP_MS = 200;
 /**
  * The wait after the faults end. By then the gateways have reconnected, and the leaders no longer avoid gateways that were slow.
@@ -84,7 +84,7 @@ export class WaitingPolls {
    */
   readonly #unknown = new Set<string | Key>();
 
-  /** @param process runs the clients, and never fails */
+  /** @param process the simulated process in which the clients run. No faults are injected into it. */
   constructor(
     hosts: readonly { readonly bus: Bus; readonly process: SimulatedProcess }[],
     private readonly process: SimulatedProcess,
@@ -235,7 +235,7 @@ export class WaitingPolls {
   }
 
   #complete({ gateway, jobKeys, isOpen }: Poll, { key }: PolledJob): void {
-    // A job that is sent to a poll that has gone stays locked, which `#checkLocks` reports.
+    // If the poll has already ended, its job is not completed and stays activated. `#checkLocks` reports that as a fault.
     if (!isOpen) return;
     jobKeys.push(key);
     const request = {

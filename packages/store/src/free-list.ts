@@ -10,8 +10,8 @@ import { type Environment, statisticsOf } from './environment.js';
 import { FREE_LIST_PROBE_PAGES } from './limits.js';
 
 /**
- * Adds a record to LMDB's list of free pages if that list is empty, as it is in a snapshot or backup. The workaround for LMDB's
- * out-of-bounds read needs at least one record there. Every commit adds a record, so one call after opening is enough.
+ * Adds a record to LMDB's list of free pages if that list is empty, as it is in a snapshot or backup. `loadFreeList`, which works
+ * around a bug in LMDB, needs at least one record there. Every commit adds a record, so one call after opening is enough.
  */
 export function seedFreeList(environment: Environment): void {
   environment.transactionSync(() => {

@@ -8,7 +8,10 @@ import { commandLogEntry } from './command-log.js';
 export const auditGroup = object({
   /** The date of the newest change. `command` and `auditLogKey` also refer to that change. */
   date,
-  /** The command of the newest change, or null if that change is an entry of the audit log. */
+  /**
+   * The command log's entry for the newest change. It is null if that change comes from the audit log, where `auditLogKey`
+   * identifies it.
+   */
   command: nullable(commandLogEntry),
   auditLogKey: key,
   count: integer,

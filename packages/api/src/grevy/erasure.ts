@@ -1,4 +1,7 @@
-/** The erasure of finished cases, and its preview. */
+/**
+ * The requests and responses for erasing finished cases, and for previewing an erasure. A case is a root process instance with
+ * its called instances.
+ */
 import { withCompleteValues } from '../schema/complete-values.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
@@ -24,15 +27,18 @@ const skippedInstance = object({
 export type SkippedInstance = Result<typeof skippedInstance>;
 
 const preview = {
-  /** The key of one process instance for each erased case. */
+  /** One process instance key for each erased case. A case is a root process instance with its called instances. */
   processInstanceKeys: listOf(key),
   erased: object({ cases: integer, calledInstances: integer, messages: integer, documents: integer }),
   kept: object({ sharedMessages: integer, waitingMessages: integer, documents: integer }),
-  /** The cases that match the filter but cannot be erased, with one entry per case. */
+  /**
+   * The cases (root instances with their called instances) that match the filter but cannot be erased. There is one entry per
+   * case.
+   */
   skipped: listOf(skippedInstance),
   /**
-   * The instances that are linked to an erased case because one was restarted from the other. They have copies of the case's
-   * variables, but are not erased.
+   * The instances that are restarts of an erased instance, or from which an erased instance was restarted. They have copies of
+   * the same variables, but are not erased.
    */
   linked: listOf(object({ processInstanceKey: key, isRunning: flag })),
 };

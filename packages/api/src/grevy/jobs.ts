@@ -36,7 +36,8 @@ export const jobBacklog = object({
   /** The job policy whose pause, limit or rate keeps these jobs waiting. */
   policy: nullable(jobPolicy),
   /**
-   * Whether the policy currently allows no activation. If it allows some, these jobs are queued behind the jobs that it allows.
+   * Whether the job policy currently allows no activation at all. If it allows some, these jobs wait because other jobs are ahead
+   * of them in the queue.
    */
   isExhausted: flag,
   count: int64,
@@ -60,7 +61,9 @@ export const jobType = object({
   /** The number of workers that poll for `similarType`. */
   similarWorkers: integer,
   workers: listOf(object({ name: text, lastAskedDate: date, waitsUntilDate: date })),
-  /** The waiting jobs that are outside the permissions or the tenants of the workers, by process. */
+  /**
+   * The waiting jobs that no worker can get, because the workers lack the permission or the tenant. They are grouped by process.
+   */
   unserved: listOf(
     object({
       processDefinitionId: text,

@@ -47,8 +47,8 @@ const person = object({
   groupIds: listOf(text),
   tenantIds: listOf(text),
   /**
-   * The date of the sign-in at an identity provider that wrote this entry. A later sign-in that changes nothing is not always
-   * recorded.
+   * When the person signed in at an identity provider and thereby wrote this entry. It may be older than the person's latest
+   * sign-in, because a sign-in that changes no data is not always recorded.
    */
   signInDate: nullable(date),
   /** When the person was marked as having left, or null if they have not left. */

@@ -109,8 +109,9 @@ export class ControlFlow {
     if (!('startEvents' in inner)) chain('active', 'result');
     chain('result', 'output', ...end, 'exit');
     if (inner === node) return;
-    // The first edge skips the multi-instance activity, which may have no inner instances. The second edge leads back to its
-    // start, because one inner instance may see the variables that another has written.
+    // These two edges model a multi-instance activity. The first skips the activity, because its collection may be empty. The
+    // second leads from the end of an inner instance to the start of the next, which may see the variables that the earlier one
+    // has written.
     chain('loop', 'exit');
     chain(end.at(-1) ?? 'output', 'item');
   }

@@ -18,8 +18,8 @@ export interface VariableSet {
    */
   readonly shared: ObjectShape;
   /**
-   * The variables that are specific to this set: those missing from `shared`, and those that are required here or have a
-   * different type than in `shared`.
+   * The variables in which this set differs from `shared`. Each of them is missing from `shared`, or is required in this set, or
+   * has another type in this set.
    */
   readonly own: Fields;
 }

@@ -29,8 +29,8 @@ export class BackupBarrier {
   }
 
   /**
-   * Ends the pause.
-   * @throws if the pause has ended early, or the partition's leader has changed
+   * Resumes the partition after its pause for a backup.
+   * @throws if the pause had already ended, or the partition's leader has changed
    */
   release(partition: Partition | undefined): void {
     const isWhole = this.#paused !== undefined && this.#paused.partition === partition;

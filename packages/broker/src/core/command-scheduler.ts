@@ -32,13 +32,14 @@ export class CommandScheduler {
   readonly #postponed = new PostponedCommands();
   readonly #queuesOfChains = new Map<Chain, Fifo<PostponedCommand>>();
   /**
-   * The command chains that cancel or suspend instances and have postponed commands, in the order in which they get their turns.
+   * The command chains that cancel or suspend process instances and still have postponed commands. The chains take turns in this
+   * order.
    */
   readonly #remedies = new Fifo<Chain>();
   readonly #others = new Fifo<Chain>();
   #remedyCommands = 0;
   #queuedFollowUps = 0;
-  /** The number of steps that the main queue may still take before a postponed command gets its turn. */
+  /** The number of processing steps that the main command queue may still take before a postponed command gets its turn. */
   #leadSteps = 0;
   #isPostponedRunning = false;
   #restsUntilMs: number | undefined;

@@ -22,8 +22,8 @@ import type { Moment } from './moment.js';
 import { Period } from './period.js';
 
 /**
- * The condition for settling outbox entries: the entries before `index` are settled once this partition has processed the
- * receiver's commands up to `responseSequence`.
+ * Says when outbox entries may be removed. The entries before `index` may be removed once this partition has processed the
+ * receiver's responses up to the sequence number `responseSequence`.
  */
 interface AwaitedResponses {
   readonly index: number;
@@ -44,9 +44,9 @@ export class OutboxSender {
   #tracedIndex: number;
   #bytesInFlight = 0;
   /**
-   * The responses from the receiving partition that this partition must process before the acknowledged entries may leave the
-   * outbox. The list has at most two groups of responses. Newer responses replace only the second group, so that the first is
-   * eventually finished even under a steady load.
+   * Acknowledged entries may leave the outbox only after this partition has processed the receiver's responses to them. This list
+   * has the responses that are still awaited, in at most two groups. Newer responses replace only the second group, so that the
+   * first group is eventually finished even under a steady load.
    */
   #awaited: AwaitedResponses[] = [];
   /** How often in a row the timeout has passed without an acknowledgement. */

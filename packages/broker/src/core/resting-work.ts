@@ -31,8 +31,8 @@ export class RestingWork {
   }
 
   /**
-   * Notes which process instances with skipped due work, such as a blocked timer, are changed by the records. Returns whether any
-   * has changed since the last `wake`.
+   * Some due work, such as a blocked timer, is being skipped. This notes which process instances with such work are changed by
+   * the given records. Returns whether any of them has changed since the last call of `wake`.
    */
   noteChanges(records: readonly AnyRecord[]): boolean {
     if (this.#keys.size === 0) return false;

@@ -65,7 +65,8 @@ export class BatchDelivery implements Delivery {
     const own = checks.targetPosition(await exporter.open?.({ position, metadata }));
     if (own === undefined) return undefined;
     // If the export target reports another position than the broker has stored, exporting resumes from the target's position. A
-    // position between `deliveredPosition` and the stored one is no mismatch, because the records in between were filtered out.
+    // position from `deliveredPosition` up to the broker's position counts as a match. The records in that range were filtered
+    // out, so the target never got them.
     if (own.position < deliveredPosition || own.position > position)
       return { position: own.position, metadata: own.metadata ?? metadata };
     progress.replaceMetadata(own.metadata);
@@ -114,8 +115,8 @@ export class BatchDelivery implements Delivery {
     if (!this.#isOpen) return;
     const { exporter, logger } = this.#options;
     try {
-      // The last batch is exported before closing, unless its export was already begun and never finished. In that case the
-      // exporter has returned an invalid value, and would only do so again.
+      // The last batch is exported before closing, unless an earlier export of it has begun and never finished. That happens only
+      // if the exporter has returned an invalid value, and a second attempt would fail in the same way.
       if (this.#gathered.length > 0 && !this.#isFlushing) {
         await this.#export(this.#gathered);
         this.#taken();

@@ -17,7 +17,7 @@ export class ExporterProgress {
   #exportedPosition = -1;
   #unresolvedRecords = 0;
 
-  /** @param onEffective called when the `effective` position has changed and has to be stored */
+  /** @param onEffective called when the position that counts as exported (`effective`) has changed and has to be stored */
   constructor(private readonly onEffective: () => void) {}
 
   get acknowledged(): StoredPosition {

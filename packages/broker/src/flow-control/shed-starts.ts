@@ -15,9 +15,9 @@ export interface ShedProcess extends WorkOwner {
 }
 
 /**
- * A period during which the broker delays or rejects new process instances (load shedding). On a slow disk, shedding comes in
- * waves. A pause between two waves ends the period only if shedding has filled less than `SHEDDING.leastShare` of the recent
- * time.
+ * A period during which the broker delays or rejects new process instances (load shedding). On a slow disk, shedding stops and
+ * starts repeatedly. Such a pause ends the period only if the broker was shedding for less than the fraction
+ * `SHEDDING.leastShare` of the recent time.
  */
 class Period {
   #startMs = -Infinity;

@@ -41,7 +41,10 @@ type Step = 'open' | 'close' | 'delete';
 
 interface Work {
   readonly step: Step;
-  /** Aborts the step when the configuration no longer requires it, or the broker closes. */
+  /**
+   * Aborts the opening, closing or deletion of the partition if the cluster configuration no longer requires it, or if the broker
+   * closes.
+   */
   readonly cancel: AbortController;
   readonly ended: Promise<void>;
 }
@@ -81,8 +84,8 @@ export class HostedPartitions {
   }
 
   /**
-   * Opens the active partitions, and follows the configuration from then on.
-   * @param beforeOpening called when all partitions are prepared
+   * Opens this broker's active partitions. From then on, partitions are opened and closed as the cluster configuration changes.
+   * @param beforeOpening called once all partitions are prepared, just before they are opened
    * @throws Error if a partition cannot be opened; no partition stays open then
    */
   async start(startCompanion: StartCompanion | undefined, beforeOpening: () => void): Promise<void> {

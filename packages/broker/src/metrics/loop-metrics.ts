@@ -5,7 +5,7 @@ import { APPENDS_IN_FLIGHT } from '../limits.js';
 import type { LoopStatus } from '../partition/loop-status.js';
 import { PARTITION_GROUP } from './log-metrics.js';
 
-/** Registers metrics that are read from the loop's status at each scrape. */
+/** Registers the metrics of a partition's processing loop. They are read from the loop's status at each scrape. */
 export function registerLoopMetrics(registry: Registry, partition: string, loop: () => LoopStatus): void {
   const metrics = new CollectedMetrics(registry, loop, { partition });
   const group = { partitionGroupName: PARTITION_GROUP };

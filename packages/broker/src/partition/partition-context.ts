@@ -1,6 +1,6 @@
 /**
- * The services that a partition needs from its broker. They are called only after the records are committed, except that a new
- * job may be offered to waiting polls earlier.
+ * The services that a partition needs from its broker. The partition calls them only after the records that cause the call are
+ * committed. The exception is a new job, which may be offered to waiting long polls before the commit.
  */
 import type { JobPush, JobStreamRegistry } from '@grevy/engine';
 import type { CommandRequest } from '@grevy/protocol';

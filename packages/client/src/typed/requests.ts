@@ -1,4 +1,7 @@
-/** The client's requests with the names and variables of the models. Without generated types, they are the protocol's. */
+/**
+ * The client's request types, narrowed to the ids and variables of the user's BPMN models. If no types were generated from the
+ * models, these are the plain request types of the gRPC protocol.
+ */
 // oxlint-disable typescript/no-redundant-type-constituents -- the generated types are empty in this package
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import type { Variables } from '../json-mapper.js';

@@ -1,8 +1,8 @@
 /**
- * Runs the handlers of a worker's jobs and reports how they ended.
- *
- * Invariants: at most `concurrency` handlers run; a handler that throws fails its job with one retry less, and so does a
- * report that is rejected for its content; a report that fails for another reason never counts as a failure of the handler.
+ * Runs the handlers of a worker's jobs, and reports each outcome to the gateway. Invariants:
+ * 1. At most `concurrency` handlers run at once.
+ * 2. If a handler throws, or its report is rejected as invalid, the job is failed with one retry less.
+ * 3. A report that fails for another reason never counts as a failure of the handler.
  */
 import { GatewayError } from '../gateway-error.js';
 import type { JobOutcome, JobSource } from '../instrumentation.js';
@@ -33,7 +33,10 @@ interface HeldJob {
   readonly done: LazyAbort;
   /** The signal that is aborted when the job handler's result is no longer needed. */
   readonly useless: LazyAbort;
-  /** The failure to report because the handler's first report was rejected. It is dropped if the handler makes another report. */
+  /**
+   * Set if the handler's report of the job's outcome, such as a completion, was rejected. The job is then failed with this
+   * failure, unless the handler sends another report.
+   */
   rejection?: JobFailure;
   /** The validated input and the output schema. This object is shared with the job's context. */
   readonly validation: { input?: JsonObject; readonly outputSchema: StandardSchema | undefined };

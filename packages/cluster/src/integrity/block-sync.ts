@@ -47,7 +47,8 @@ export class BlockSync {
   }
 
   /**
-   * Starts watching the folder of each stream. Each call also syncs the folders that cannot be watched, and retries failed syncs.
+   * Starts watching the folder of each JetStream stream for changes. If a folder cannot be watched, or its last sync to disk has
+   * failed, each call syncs its newest block file again.
    */
   async #watchStreams(): Promise<void> {
     const { directory } = this.store;
@@ -118,8 +119,8 @@ export class BlockSync {
       await file.datasync();
       return newest;
     } catch (error) {
-      // The replica is marked as damaged here, because the kernel may report a failed write only once, so the server may never
-      // notice it.
+      // The replica is marked as damaged at once. The kernel may report a failed write only once, and this call has received that
+      // report, so the NATS server may never notice the failure.
       if (systemErrorCode(error) === 'EIO')
         await this.store.damaged.add(name, `${newest} could not be synced`);
       throw error;

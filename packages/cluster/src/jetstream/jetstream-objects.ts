@@ -59,8 +59,8 @@ export class JetStreamObjects {
     const filter = this.#subjectOf(folder, name);
     const purge = async (request: JsonObject): Promise<void> => {
       await this.#request('PURGE', request);
-      // An erasure, which rewrites stored objects, may be storing a copy of this object right now. The second purge serves as a
-      // wait: by its response that copy has been stored, so the next read finds and removes it.
+      // An erasure of personal data rewrites stored objects, and may be storing a copy of this object right now. The second purge
+      // only waits for that write. Once the purge has returned, the next read finds the copy, and the copy is removed too.
       await this.#request('PURGE', request);
     };
     if (expected === undefined) await purge({ filter });

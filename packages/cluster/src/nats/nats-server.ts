@@ -166,7 +166,10 @@ export class NatsServer {
     await this.restart();
   }
 
-  /** Restarts an admitted server without streams. Does nothing if the server is not admitted. */
+  /**
+   * Reverses the server's admission to the cluster, by restarting the server without JetStream streams. Does nothing if the
+   * server has not been admitted.
+   */
   async dismiss(): Promise<void> {
     if (this.#role === undefined) return;
     this.#role = undefined;

@@ -126,7 +126,8 @@ export function serverConfiguration(
       },
     },
     system_account: 'SYS',
-    // A single server with streams gets no cluster section, because its streams work only without routes.
+    // A cluster of one broker gets no `cluster` section once its NATS server has streams. On a single server, streams work only
+    // if no routes are configured.
     ...(hasStreams && brokers === 1 ? {} : { cluster: routesOf(settings, brokers, passwords) }),
   };
   return `${JSON.stringify(configuration, undefined, 2)}\n`;
@@ -169,7 +170,8 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const further = [...dialled.keys()].filter((address) => !points.includes(address));
   const urlOf = (address: string): string => {
     const { password, redials } = dialled.get(address) ?? { password: accepted, redials: 0 };
-    // Appending `redials` changes the URL, which makes the server replace the route at its next reload.
+    // `redials` counts how often the route was to be reconnected. Appending the count changes the route's URL, so the NATS server
+    // replaces the route at its next reload.
     return `nats://${user}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
   };
   const advertised = advertisedAddress(settings);

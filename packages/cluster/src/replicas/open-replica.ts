@@ -105,8 +105,8 @@ async function openStreamReplica(
 }
 
 /**
- * Runs `waiting`, such as a snapshot download or the wait for the log's majority. If one of the signals aborts, the log is
- * closed, which ends the wait.
+ * Runs the callback `waiting`, which for example downloads a snapshot or waits for a majority of the log's replicas. If one of
+ * the signals aborts, the log is closed, which ends the callback's wait.
  */
 async function untilStopped<T>(
   log: PartitionLog,

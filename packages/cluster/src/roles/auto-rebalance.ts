@@ -30,8 +30,8 @@ export class AutoRebalance {
    */
   #backoff = 1;
   /**
-   * Whether the preferred replica has never been the leader. The usual delay protects against a replica that has just failed, so
-   * it is skipped in this case (ADR 35).
+   * Whether the preferred replica has never been the leader. In that case it gets the leadership without the usual delay. That
+   * delay is meant for a replica that has just failed (ADR 35).
    */
   #isFirstTransferDue = false;
 
@@ -50,7 +50,10 @@ export class AutoRebalance {
     if (nodeId === this.options.replicas.electable[0]) this.#isFirstTransferDue = false;
   }
 
-  /** Restarts the delay when this replica becomes the leader, so that the cluster has to be stable for the whole delay again. */
+  /**
+   * Restarts the delay before the leadership returns to the preferred replica. It is called when this replica becomes the leader,
+   * so that the cluster has to be stable for the whole delay again.
+   */
   restart(): void {
     this.#streak = undefined;
   }

@@ -8,7 +8,10 @@ export interface FollowingState {
   apply(batch: FollowedBatch): void;
   /** See `PartitionFollower.backPressure`. */
   backPressure?(): Promise<void> | undefined;
-  /** Continues as the leader. The leader takes over the state, which must not be used for following again. */
+  /**
+   * Turns this follower into the leader. The returned object takes over the partition's state, so this object must not be used
+   * afterwards.
+   */
   lead(writer: LogWriter, at: LogCursor): LeadingState;
   /** Stores the state on the disk. No entry may be applied afterwards. */
   close?(): Promise<void>;

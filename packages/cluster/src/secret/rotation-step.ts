@@ -19,8 +19,8 @@ export interface RotationView {
   /** The server names of the member brokers. The list is empty on a gateway. */
   readonly members: readonly string[];
   /**
-   * The states of the connected servers, by name. A state is undefined if that server has no new secret, has a different new
-   * secret, or has finished.
+   * The rotation state of each connected NATS server, by server name. It is undefined for a server that has no new secret, has a
+   * different new secret, or has finished the rotation.
    */
   readonly peers: ReadonlyMap<string, PeerState | undefined>;
 }
@@ -29,8 +29,9 @@ export type RotationStep =
   { readonly kind: 'switch' | 'finish' } | { readonly kind: 'wait'; readonly reason: string };
 
 /**
- * Whether a NATS server belongs to a broker that is a cluster member. Every process needs a route to such a server. Brokers that
- * wait to be added or were removed do not match, because their servers are named like those of gateways.
+ * Whether a NATS server belongs to a broker that is a cluster member. Every Grevy process needs a route to such a server. The
+ * result is false for brokers that wait to be added or were removed, because their servers have the same kind of name as those of
+ * gateways.
  */
 export function isBrokerServer(name: string): boolean {
   return name.startsWith('broker-');

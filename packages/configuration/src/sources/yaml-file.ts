@@ -173,8 +173,8 @@ function nameOf({ key }: Pair): unknown {
 }
 
 /**
- * Whether a path is inside an entry of a list setting. There, a missing list can mean "all", so an empty list must count as
- * given.
+ * Whether a configuration path points into one entry of a list setting. Within such an entry, omitting a nested list can mean
+ * "all", so an empty list must not be treated as omitted.
  */
 function isInEntryOfList(path: readonly string[]): boolean {
   const located = locate(path);

@@ -27,7 +27,8 @@ export async function withAttachments(
   context: ConnectorContext,
 ): Promise<readonly PromptMessage[]> {
   const reader = new DocumentReader(context);
-  // The element's own documents are read first, so that the tools' documents cannot use up the size limit.
+  // The documents of the agent's own prompts are read first, so that documents from tool results cannot use up the total size
+  // limit.
   const attached = new Map<Message, readonly Part[]>();
   for (const message of messages) {
     if (message.role === 'user' && message.isEvent !== true)

@@ -56,8 +56,9 @@ export function openConnectorWorker(
   const isBuiltIn = BUILT_IN_CONNECTORS.includes(entry);
   // Unsupported inputs are rejected only for a built-in connector, because a custom connector of the same type may support them.
   const lacking = isBuiltIn ? lackingInputsOf(entry.type) : [];
-  // Fetch the unsupported inputs, so that a job that uses one can be rejected. Some of them are allowed if they refer to a stored
-  // credential. A process variable named `camunda` could fake such a reference, so that variable is fetched too.
+  // Fetch the unsupported inputs, so that a job that uses one can be rejected. Some of these inputs are allowed if they refer to
+  // a stored credential. Such references begin with `camunda`, so a process variable of that name could fake one. That variable
+  // is therefore fetched too.
   const checked = lacking.flatMap(({ name, exceptCredential }) =>
     exceptCredential ? [name, CAMUNDA_VARIABLE] : variableOf(name),
   );

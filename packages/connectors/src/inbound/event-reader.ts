@@ -56,8 +56,10 @@ export interface Rejection {
   readonly element: InboundElement;
   readonly error: Error;
   /**
-   * Why the element has not accepted the event. `consumed`: its condition is not met, and it has `consumeUnmatchedEvents`.
-   * `failed`: an expression has failed. `barred`: the element is down, or has not authenticated the sender.
+   * Why the BPMN element has not accepted the inbound event.
+   * - `unmatched`: the activation condition is not met. `consumed`: the same, but the element has `consumeUnmatchedEvents`.
+   * - `failed`: an expression has failed.
+   * - `barred`: the element's listener is down, or could not authenticate the sender.
    */
   readonly kind: 'consumed' | 'unmatched' | 'failed' | 'barred';
 }

@@ -9,8 +9,8 @@ export function guardedRoutes(guard: AddressGuard): RouteGuard {
   return {
     lookupFor: async (target) => fixedLookup(await guard.addressesOf(target)),
     mayForward: (target) => isIP(target.host) !== 0 || guard.listsName(target),
-    // A proxy gets a host name only if `allow` lists it, and otherwise the checked IP address, because it might resolve the name
-    // differently.
+    // A proxy could resolve a host name to another address than the one that was checked here. It therefore gets the checked IP
+    // address. It gets the name only if the option `--allow` lists that name.
     async hostForProxy(target) {
       const isListed = guard.listsName(target);
       const advice = `To have the proxy resolve the name, start the connectors with --allow ${target.host}.`;

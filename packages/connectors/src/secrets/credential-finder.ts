@@ -30,9 +30,9 @@ export class CredentialFinder {
   readonly #sent = new Set<string>();
 
   /**
-   * Creates a finder that registers credentials in `mask`.
-   * @param secrets the live set of the values of all secrets in use
-   * @param maskInErrors is called for each declared credential
+   * Creates a finder that registers the credentials it finds in `mask`.
+   * @param secrets the values of all secrets in use. The caller keeps this set up to date.
+   * @param maskInErrors called for each value that the connector declares as a credential
    */
   constructor(
     private readonly mask: CredentialMask,
@@ -129,8 +129,8 @@ export class CredentialFinder {
   }
 
   /**
-   * Finds the secrets that a text uses as credentials. Other values are ignored, because a name alone is weak evidence: a `token`
-   * from a variable may be business data.
+   * Registers the known secrets that a text uses as credentials, as in `password=…`. Values that are not known secrets are
+   * ignored, because a label alone is weak evidence: a `token` that comes from a variable may be business data.
    */
   #inText(text: string, isCredentialField: boolean): void {
     if (this.secrets.has(text) && isCredentialField) return this.mask.add(text);

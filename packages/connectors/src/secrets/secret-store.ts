@@ -24,7 +24,10 @@ export interface SecretOptions {
   readonly environment?: Readonly<Record<string, string | undefined>> | undefined;
   /** A directory with one file for each secret, as Docker and Kubernetes mount them. A secret in the environment wins. */
   readonly secretsDirectory?: string | undefined;
-  /** For each secret's name, the only `HOST[:PORT]` entries that a job may call if it uses that secret. */
+  /**
+   * Restricts where secrets may be sent. It maps a secret's name to `HOST[:PORT]` entries, and a job that uses the secret may
+   * call only those hosts.
+   */
   readonly secretHosts?: Readonly<Record<string, readonly string[]>> | undefined;
 }
 

@@ -56,8 +56,8 @@ export class LoopBudget {
   }
 
   /**
-   * Renews the budget of a loop that runs without waiting, when it consumes a buffered message. That counts as a wait, because
-   * the loop would have waited if the message had come later.
+   * Renews the budget that limits how long a BPMN loop may run without waiting. It is called when the loop consumes a buffered
+   * message. That counts as a wait, because the loop would have waited if the message had come later.
    */
   renew(): void {
     this.finiteSteps = Math.max(this.finiteSteps, this.repeatedSteps / REPEATED_STEPS_PER_FINITE_STEP);
@@ -65,9 +65,9 @@ export class LoopBudget {
   }
 
   /**
-   * Marks the loop's budget as used up if the loop keeps producing more and more postponed commands. Commands for the items of a
-   * multi-instance activity are allowed, because their number is finite. The partition calls this when it has too many commands
-   * in memory.
+   * Stops a BPMN loop that keeps producing more and more postponed commands, by marking its step budget as used up. Commands for
+   * the items of a multi-instance activity do not count, because their number is finite. The partition calls this when it has too
+   * many commands in memory.
    */
   stopIfMultiplying(): void {
     this.#isUsedUp ||=

@@ -26,8 +26,8 @@ const attachment = object((field) => ({
   /** The commands to other partitions that the outbox need not keep any longer. */
   truncated: field.listOf(truncation),
   /**
-   * The position of the oldest postponed command, if this batch was processed ahead of postponed commands (ADR 266). Only the
-   * first record of the batch has it.
+   * If this batch has overtaken postponed commands, this is the log position of the oldest of them (ADR 266). It is set only on
+   * the first record of the batch.
    */
   overtakenPosition: field.long(0, STORED_ONLY_SINCE_1_1),
 }));

@@ -16,9 +16,12 @@ export interface EngineSettings {
    * How long a business id stays reserved after a client has started an instance with it. 0 or absent disables this (ADR 120).
    */
   readonly businessIdRetentionMs?: number | undefined;
-  /** How long an idempotency key stays taken after its start (ADR 120). */
+  /** How long an idempotency key stays reserved after a client has started a process instance with it (ADR 120). */
   readonly idempotencyKeyRetentionMs?: number | undefined;
-  /** Whether tasks with `zeebe:userTask` run as jobs in the definitions that are deployed from now on (spec 31 §9). */
+  /**
+   * Whether newly deployed process definitions run their `zeebe:userTask` elements as jobs instead of native user tasks (spec 31
+   * §9).
+   */
   readonly runsUserTasksAsJobs?: boolean;
   /** Whether all data may be purged although the clock is not controlled (ADR 154). */
   readonly allowsPurge?: boolean;

@@ -45,8 +45,9 @@ export const ENGINE_FUNCTIONS = new Map([['cycle', CYCLE_FUNCTION]]);
 export const DEFAULT_AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 
 /**
- * A client request that a later batch responds to: when a process created "with result" completes (spec 10 §3.2), a message is
- * correlated, the listeners of a user task are done, or a repair or a purge has ended. It is lost on restart, by design.
+ * A client request whose response comes from a later batch. The client waits for a process instance's result (spec 10 §3.2), a
+ * message correlation, the listeners of a user task, or the end of a repair or a purge. The entry is deliberately not persisted,
+ * so a restart loses it.
  */
 export interface AwaitedResult {
   readonly requestId: RequestId;
@@ -95,8 +96,8 @@ export class Processing {
     readonly loopCaches: LoopCaches,
     readonly chains: Chains,
     /**
-     * The chain that the batch belongs to, which is all the work that one external command causes without waiting. It is
-     * reassigned when the batch resolves the incident of a stopped loop, because the loop resumes in another chain.
+     * The command chain of this batch. A chain is all the work that one external command causes without waiting. The field
+     * changes if the batch resolves the incident of a stopped loop, because that loop resumes in another chain.
      */
     public chain: Chain = chains.of(initialCommand),
   ) {
@@ -191,7 +192,10 @@ export class Processing {
     return key;
   }
 
-  /** Appends a follow-up command; it is processed after those already waiting, in this batch while the limit allows. */
+  /**
+   * Appends a follow-up command. It is processed after the follow-up commands that are already waiting. That happens in this
+   * batch, unless the batch has reached its limit of commands.
+   */
   followUp<V extends ValueType>(valueType: V, intent: CommandIntentOf<V>, key: Key, value: ValueOf<V>): void {
     this.#append('COMMAND', valueType, intent, key, value, 'NULL_VAL', '', 1);
   }

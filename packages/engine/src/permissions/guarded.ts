@@ -1,11 +1,9 @@
 /**
- * Handlers of commands that carry their sender's permissions (spec 32 §4 and §6, ADR 149).
- *
- * Invariants:
- *  1. One lookup finds the subject of a command. The permissions are compared with that subject, and `process` gets the same one.
- *  2. If the lookup finds nothing, the command is rejected. "Not found" never means "nothing is needed".
- *  3. A command with permissions is refused unless its handler is guarded (`kernel/engine.ts`).
- *  4. A sender who is permitted only as a requester or a clerk is held to the allowlist of the task list (ADR 205).
+ * Builds command handlers that check the sender's permissions (spec 32 §4 and §6, ADR 149). Invariants:
+ * 1. One lookup finds the entity that the command acts on. Both the permission check and `process` use that result.
+ * 2. If the lookup finds nothing, the command is rejected. "Not found" never means "no permission is needed".
+ * 3. A command that carries permissions is refused unless its handler was built here (`kernel/engine.ts`).
+ * 4. A sender with only the role `requester` or `clerk` may use only what the task list's allowlist permits (ADR 205).
  */
 import {
   type GrantedPermissions,
@@ -29,7 +27,7 @@ export interface NeededPermission {
   readonly resourceId: string;
 }
 
-/** A command without its key, so that a handler does not look its subject up a second time. */
+/** A command without its `key`. The key is removed so that a handler cannot look up the command's target entity a second time. */
 export type CheckedCommand<V extends ValueType> = Omit<RecordOf<V>, 'key'>;
 
 interface Guard<V extends ValueType, Subject> extends Pick<CommandHandler<V>, 'onError' | 'onTooLarge'> {

@@ -1,6 +1,6 @@
 /**
- * The call hierarchies that were resumed after a suspension and are still catching up, with the events that they missed while
- * suspended (ADR 106).
+ * The state of call hierarchies that are catching up after a suspension (ADR 106). Such a hierarchy has been resumed, and is
+ * being given the timers and messages that it missed. Those missed events are stored here too.
  */
 import { type Key, NO_KEY } from '@grevy/protocol';
 import { type Infer, object } from '@grevy/protocol/schema';

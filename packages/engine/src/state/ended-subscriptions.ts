@@ -1,7 +1,7 @@
 /**
  * Remembers recently ended message subscriptions, to detect when a repeated or delayed command opens one of them again (spec 12
- * §12.6). Such a subscription is "doubted": its opening is acknowledged once more, and the process instance's partition closes it
- * if it is obsolete.
+ * §12.6). The opening of such a "doubted" subscription is acknowledged once more. The process instance's partition responds by
+ * closing the subscription if it is obsolete.
  * The list is kept only in memory. If a restart loses an entry, the obsolete subscription stays open until its next message.
  */
 import { partitionOfKey, type Key } from '@grevy/protocol';

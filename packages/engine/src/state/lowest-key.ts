@@ -31,8 +31,8 @@ export class LowestKey {
   }
 
   /**
-   * The key counter at which a newly added partition starts. It lies above any skipped keys, because a restore may have removed
-   * an earlier partition with the same id, whose keys must not be issued again.
+   * The key counter at which a newly added partition starts. A restore may have removed an earlier partition with the same id,
+   * and that partition's keys must not be issued again. The counter therefore lies above all keys that a restore has skipped.
    */
   get counterOfAddedPartitions(): number {
     return Math.max(this.counter, this.#table.get(SKIPPED_ROW)?.counter ?? 0);

@@ -17,8 +17,8 @@ import type { TableSet } from './table/table-set.js';
 /** The first value types of `SENT_VALUES`. Their order determines their stored numbers. */
 const FIRST_SENT_VALUES = {
   /**
-   * Stands in for a command's value in the log record of an outbox entry, if that value can be read from the state instead
-   * (delivery/sent-commands.ts).
+   * A placeholder for the value of a command that is sent to another partition. The log stores the placeholder if the real value
+   * can be read from the state instead (delivery/sent-commands.ts).
    */
   OMITTED: object(() => ({})),
   COMMAND_DISTRIBUTION: VALUE_TYPES.COMMAND_DISTRIBUTION.value,

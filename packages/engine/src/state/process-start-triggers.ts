@@ -25,8 +25,8 @@ export class ProcessStartTriggers {
   }
 
   /**
-   * Returns the trigger that starts this instance. This deliberately differs from Zeebe, which always reads the definition's
-   * oldest trigger. In Zeebe, an instance that is banned before it consumes its trigger therefore keeps all later instances from
+   * Returns the event trigger that starts this instance. Zeebe instead always reads the oldest trigger of the process definition.
+   * This deliberately differs: in Zeebe, a banned instance can leave its trigger behind, and that keeps all later instances from
    * starting.
    */
   of(processInstanceKey: Key): EventTrigger | undefined {

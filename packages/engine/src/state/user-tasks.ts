@@ -29,7 +29,9 @@ const change = object((field) => ({
   value: field.object(VALUE_TYPES.USER_TASK.value),
   /** How many of the listeners have been given a job. */
   startedListeners: field.int(0),
-  /** The global listeners that existed for this event when the change began, in the order in which they run. */
+  /**
+   * The global task listeners for this kind of change, in the order in which they run. The list is fixed when the change begins.
+   */
   globalListeners: field.listOf(VALUE_TYPES.GLOBAL_LISTENER.value),
   /** This field and `updateSemantics` are set only if the change sets variables on the task. */
   variableDocumentKey: field.key(NO_KEY),

@@ -26,8 +26,8 @@ export interface PlayOptions {
   /** The position and metadata to resume from, such as `last` of a previous run. */
   readonly last?: ExportedPosition;
   /**
-   * The last position of the simulated log when the exporter starts. If it is omitted, there is no upper limit for the position
-   * that the exporter reports in `open`.
+   * The last position of the simulated log when the exporter starts. In `open`, the exporter must not report a higher position.
+   * If this is omitted, `open` may report any position.
    */
   readonly logEnd?: number;
   /** The initial time of the virtual clock, in epoch milliseconds. The default is 0. */
@@ -160,8 +160,8 @@ export class PlayedExporter {
   }
 
   /**
-   * Runs `change` and saves any error for the test. The exporter does not see the error, because a server's controller never
-   * throws.
+   * Runs `change`. If it throws, the error is saved and later thrown to the test. The exporter must not see the error, because
+   * the exporter controller of a real server never throws.
    */
   #unlessMistaken(change: () => void): void {
     try {

@@ -31,8 +31,8 @@ export class IndexNames {
   }
 
   /**
-   * Matches the indices of a value type, also those of other 8.x versions. A prefix has no underscore, so the pattern
-   * cannot match the indices of a server whose prefix is longer.
+   * Returns a wildcard pattern for the indices of a value type, in all 8.x versions. An index prefix cannot contain an
+   * underscore, so the pattern for the prefix `zeebe` never matches the indices of a longer prefix such as `zeebe-test`.
    */
   pattern(valueType: ValueType): string {
     return `${this.#prefix}_${dashed(valueType)}_8.*.*_2*-*-*`;

@@ -1,9 +1,8 @@
 /**
- * Exports records into Redis streams, one for each value type, in the form that readers of the community's exporter know
- * (spec 21 §4).
- *
- * Invariant: after any failure the connection is replaced. After a failover the old one leads to a read-only replica, or to
- * nothing, and only a new one finds the primary behind the address.
+ * Exports records into Redis streams, one for each value type. The format is that of the Zeebe community's Redis exporter (spec
+ * 21 §4).
+ * Invariant: the connection is replaced after any failure. After a Redis failover, the old connection is dead or leads to a
+ * read-only replica, and only a new connection reaches the new primary.
  */
 import type {
   BatchExporter,

@@ -94,7 +94,10 @@ function daysTimeFrom(text: string): DaysTimeDuration | undefined {
   }
 }
 
-/** The seconds of a part, or undefined if number or product are beyond 64 bits. */
+/**
+ * Converts one component of a duration, such as its number of hours, to seconds. Returns undefined if the number or the result
+ * does not fit in 64 bits.
+ */
 function inSeconds(part: string | undefined, secondsPerUnit: bigint): bigint | undefined {
   if (part === undefined) return 0n;
   const digits = part.replace('+', '').replace(/^(-?)0+(?=\d)/, '$1');

@@ -20,8 +20,8 @@ export type ZoneOrOffset = Zone | number;
 const zones = new Map<string, Zone>();
 
 /**
- * Parses a zone id, or returns undefined if there is no such zone. `form` gives the accepted offset formats, which are strict
- * after `@` and lenient in `date and time(x, zone)`.
+ * Parses a zone id or an offset. Returns undefined if there is no such zone.
+ * @param form the accepted offset formats: strict after the `@` in a date-time text, and lenient in `date and time(x, zone)`
  */
 export function parseZone(text: string, form: OffsetForm): ZoneOrOffset | undefined {
   const offset = parseOffset(text, form);

@@ -112,9 +112,9 @@ function contentOf({ intent, value: text, metadata, kind = 'JSON' }: Content, ac
 }
 
 /**
- * Returns the first secret that the value refers to and that the caller has no permission to reveal. A reference needs that
- * permission, because it can send the secret anywhere. A caller who may deploy models is exempt, because a model could leak the
- * secret anyway.
+ * Returns the name of the first secret that the variable's value refers to without the caller being permitted to reveal it. That
+ * permission is required because a caller could use the reference to send the secret anywhere. A caller who may deploy models is
+ * exempt, because a model could leak the secret anyway.
  */
 function forbiddenSecretIn(value: JsonText, { permissions }: Access): string | undefined {
   if (missingPermission(permissions, 'RESOURCE.CREATE') === undefined) return undefined;

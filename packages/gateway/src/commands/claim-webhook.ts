@@ -1,5 +1,6 @@
 /**
- * Looks up which tenant owns a webhook ID for the caller's connectors, and proposes an owner in case there is none yet (ADR 160).
+ * Asks which tenant owns a webhook ID. The request may also propose a tenant, which becomes the owner if there is none yet.
+ * Ownership is stored separately for each caller (ADR 160).
  */
 import { createHash } from 'node:crypto';
 import {

@@ -59,8 +59,8 @@ const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => 
 });
 
 /**
- * Assigns a user task. A caller with the role `clerk` may assign a task only to one of its candidates. The partition does not
- * know the assignee's groups and tenants, so for such a caller they are added to the command.
+ * Assigns a user task. A caller with the role `clerk` may assign a task only to one of its candidates. The partition checks that,
+ * but it does not know the assignee's groups and tenants. For such a caller, the gateway therefore adds them to the command.
  */
 export const assignUserTask: UnaryCommand<AssignUserTask> = {
   permission: assign.permission,

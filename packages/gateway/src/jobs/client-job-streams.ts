@@ -35,8 +35,8 @@ interface SharedStream {
 }
 
 /**
- * A pushed job that reaches no worker is normally yielded back to the broker. Once this fraction of its lease has passed, it is
- * left to time out instead.
+ * A pushed job that reaches no worker is normally yielded back to the broker. If more than this fraction of the job's timeout has
+ * already passed, the job is left to time out instead.
  */
 const LATEST_YIELD = 0.5;
 
@@ -144,8 +144,8 @@ export class ClientJobStreams {
   #prepareAndPush(queue: PushQueue, pushed: PushedJob, { timeoutMs }: JobStreamSpec): Promise<boolean> {
     this.secrets.activated(pushed);
     if (!needsSecrets(pushed)) return this.#push(queue, pushed, timeoutMs);
-    // If the secrets cannot be injected, the job has already been returned to the broker. Report it as taken, so that it is not
-    // yielded again.
+    // If `inject` yields no job, it has failed and has already returned the job to the broker. The result is then true (taken),
+    // so that the job is not returned a second time.
     return this.secrets.inject(pushed).then((job) => job === undefined || this.#push(queue, job, timeoutMs));
   }
 

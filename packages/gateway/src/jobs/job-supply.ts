@@ -1,7 +1,7 @@
 /**
- * Tracks whether one partition has jobs for a group of similar polls (ADR 28). The responses to past activations determine a
- * `SupplyState`. In addition, a notice of new jobs, from an announcement or a query, allows one more activation. The notice is
- * stored separately, so that a late response to an older activation cannot erase it.
+ * Tracks whether one partition has jobs for a group of similar long polls (ADR 28). The results of past job activations determine
+ * a `SupplyState`. In addition, the gateway may send one more activation whenever it learns of new jobs. That permission is
+ * stored apart from the state, so that a late response to an older activation cannot erase it.
  */
 import { invariant } from '@grevy/protocol';
 
@@ -36,7 +36,10 @@ export class JobSupply {
   #notice: Notice = 'none';
   #mayHaveLastAttempts = false;
 
-  /** @param query asks the partition whether it has jobs, and calls `confirmed` if it has */
+  /**
+   * @param query a callback that asks the partition whether it has jobs. If the partition has some, the callback calls the method
+   * `confirmed`.
+   */
   constructor(private readonly query: () => void) {}
 
   get state(): SupplyState {
@@ -69,8 +72,8 @@ export class JobSupply {
   }
 
   /**
-   * Returns whether an activation should be sent, because the partition may have jobs. A notice of new jobs justifies only one
-   * activation, so this call consumes it.
+   * Returns whether the partition may have jobs, so that a job activation should be sent. If the partition has announced new
+   * jobs, this call uses up that announcement, because each announcement justifies only one activation.
    */
   claim(takesLastAttempts: boolean): boolean {
     const mayHaveJobs = this.mayHaveJobs(takesLastAttempts);

@@ -7,8 +7,8 @@ import type { HeldJob } from './held-jobs.js';
 
 export class StreamRoom {
   /**
-   * The unfinished jobs that the gateway has activated for the stream. Each is mapped to the number of jobs that the worker had
-   * just after receiving it.
+   * The unfinished jobs that the gateway has activated for the job stream. The value is the worker's number of unfinished jobs
+   * just after it received that job.
    */
   readonly jobs = new Map<HeldJob, number>();
   /** How many unfinished jobs the worker has from its own polls. */

@@ -9,8 +9,9 @@ import type { RestoredElement } from '@grevy/protocol';
 import type { Step } from './step.js';
 
 /**
- * A fixed clock and random source, which keep the restart plan deterministic. A correlation key that depends on the time or on
- * chance is still reported as changed, because these fixed values give another result than the original evaluation did.
+ * A fixed clock and random source, which keep the plan for restarting an instance deterministic. If a correlation key depends on
+ * the time or on chance, these fixed values give another result than the original evaluation. Such a key is therefore still
+ * reported as changed.
  */
 const RUNTIME = { nowMs: 0, zone: 'UTC', random: () => 0 };
 

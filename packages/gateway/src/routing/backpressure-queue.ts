@@ -29,8 +29,8 @@ export interface RefusedCommand {
 }
 
 /**
- * The result for a command that is not queued but rejected at once. It would only time out in the queue, while using memory and a
- * connection that workers need.
+ * The result for a command that is rejected at once, because the back-pressure queue is too long. If the command were queued, it
+ * would only time out, and until then it would occupy memory and a connection.
  */
 const WITHOUT_TURN: RefusedCommand = { waitForCapacity: () => Promise.resolve(false) };
 
@@ -84,8 +84,8 @@ export class BackpressureQueue {
   }
 
   /**
-   * Whether the queue has recently rejected commands to their clients. The partition has to be told this. When it refuses a
-   * command through back-pressure, it cannot see whether the gateway queues that command or rejects it.
+   * Whether this queue has recently given up on commands, so that their clients got an error. The gateway reports this to the
+   * partition. The partition could not tell otherwise whether the commands that it refuses are retried or are failed.
    */
   get isRejecting(): boolean {
     return !this.#isBurst || this.runtime.monotonicMs() - this.#expiredAtMs < MAX_BURST_WAIT_MS;

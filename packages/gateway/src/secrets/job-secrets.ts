@@ -37,8 +37,8 @@ export function needsSecrets({ job }: PushedJob): boolean {
 export class JobSecrets {
   readonly #given = new BoundedMap<Key, readonly NamedValue[]>(MAX_JOBS_WITH_SECRETS);
   /**
-   * The keys of recent jobs without secrets, in two generations. Dropping a whole generation is cheaper per job than a
-   * `BoundedMap`.
+   * The keys of recently activated jobs that have no secrets. When `newer` is full, it replaces `older`. Dropping a whole set is
+   * cheaper than evicting single keys, as a `BoundedMap` does.
    */
   #withoutSecrets = { newer: new Set<Key>(), older: new Set<Key>() };
   readonly #store: SecretStore;
@@ -79,8 +79,8 @@ export class JobSecrets {
       const message = `With the values of ${references}, the job is larger than the message size of ${this.#maxMessageBytes} bytes.`;
       return this.#raiseIncident(activated, message);
     }
-    // The secret values of earlier activations are kept for masking too. The worker of such an activation may still complete or
-    // fail the job with a text that contains them.
+    // The secret values from earlier activations of this job stay in the list of values to mask. A worker from an earlier
+    // activation may still complete or fail the job with a text that contains those values.
     const earlier = this.#given.get(key)?.filter(([name, value]) => values.get(name) !== value) ?? [];
     this.#given.set(key, [...values, ...earlier]);
     return injected;

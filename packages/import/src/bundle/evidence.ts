@@ -6,11 +6,14 @@ import { type Key, keyToText } from '@grevy/protocol';
 import { JsonFields } from './json-fields.js';
 
 export interface Evidence {
-  /** The value types whose entities the source shows. For any other type, the source may have entities that the bundle lacks. */
+  /**
+   * The value types that the import's source system makes visible. The source system may also have entities of other types, but
+   * the bundle would lack them.
+   */
   readonly valueTypes: readonly string[];
   /**
-   * For each partition, the key from which on the source has all records. A key whose counter part is 0 stands for the
-   * partition's beginning. If a partition has no key in this list, any of its records may be missing.
+   * For each partition, the first key from which the source's records are complete. A key whose counter part is 0 means that they
+   * are complete from the partition's beginning. If a partition has no key in this list, any of its records may be missing.
    */
   readonly completeFrom: readonly Key[];
   /**

@@ -6,8 +6,8 @@ export function joinsTokens({ elementType }: FlowNode): boolean {
 }
 
 /**
- * Returns whether a message, a signal or an error can activate the element. The element then stores that event's variables until
- * its activation finishes.
+ * Returns whether the element is activated by a message, a signal or a BPMN error. Such an element stores the variables of that
+ * trigger until its activation finishes.
  */
 export function holdsEventWhileActivating(element: ExecutableProcess | FlowNode): boolean {
   if (element.elementType === 'PROCESS')

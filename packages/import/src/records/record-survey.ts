@@ -17,7 +17,7 @@ const IRRELEVANT =
 const RESTORE =
   'Restore the missing indices or files from a backup. Instances that ran at that time may be incomplete or invisible.';
 
-/** One reading of a partition, in the order of positions. */
+/** Collects evidence of missing records while one partition is read in log order. */
 export interface PartitionSurvey {
   /**
    * Adds the next record.
@@ -27,7 +27,10 @@ export interface PartitionSurvey {
 }
 
 export class RecordSurvey {
-  /** For each day, the value types that have records, and those that must have some. */
+  /**
+   * For each day of the source's records: the value types that occur (`seen`), and those that would have to occur if no records
+   * are missing (`needed`).
+   */
   readonly #days = new Map<number, { readonly seen: Set<string>; readonly needed: Set<ValueType> }>();
   /**
    * The days on which a partition has no records, so that some may be missing. A day is left out if there is proof that nothing

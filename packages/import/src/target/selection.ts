@@ -27,7 +27,8 @@ export class Selection {
   }
 
   /**
-   * Returns whether a message entry is skipped. Call it after all hierarchies, because a start lock is skipped with its instance.
+   * Returns whether the import skips a message entry. Call it only after `skipsHierarchy` has seen all hierarchies. An entry may
+   * be the correlation key lock of an instance, which is skipped if that instance is.
    */
   skipsMessage(entry: MessageEntry): boolean {
     const key = keyOfMessage(entry);
@@ -35,9 +36,9 @@ export class Selection {
   }
 
   /**
-   * Returns the resources to import, in deployment order. A skipped version that is newer than all imported ones is added as a
-   * deleted version, so that its number is not reused. `superseded` lists these skipped versions if an older version with the
-   * same id is imported.
+   * Returns the resources to import as `entries`, in deployment order. If the user skips the newest version of a resource, that
+   * version is imported as deleted, so that its number is not reused. Such a version is also listed in `superseded` if an older
+   * version of the resource is imported.
    */
   async resources(
     bundle: Bundle,
@@ -76,7 +77,10 @@ export function keyOfMessage({ type, value }: MessageEntry): Key {
   return type === 'START_LOCK' ? value.processInstanceKey : value.key;
 }
 
-/** Returns an entry's version. It is undefined for decisions, because the engine does not remember their deleted versions. */
+/**
+ * Returns the version of a resource entry, which is needed to keep version numbers from being reused. Returns undefined for
+ * decisions, because the engine does not remember their deleted versions.
+ */
 function versionOf({ type, value }: ResourceEntry): Version | undefined {
   if (type === 'DELETED_VERSION') return value;
   if (type === 'DECISION_REQUIREMENTS') return undefined;

@@ -25,8 +25,8 @@ export function pictureOf(
   places: readonly WaitState[],
   idleElementIds: ReadonlySet<string>,
   /**
-   * The exact instance counts of each element. They are needed if `moment`, the state that is shown, lists only some of the
-   * element instances.
+   * The exact number of element instances for each element. These counts are needed if the parameter `moment` lists only some of
+   * the element instances.
    */
   exact: readonly ElementStatistics[],
   selected: string | undefined,

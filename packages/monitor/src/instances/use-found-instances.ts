@@ -47,8 +47,8 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
   const widerQuery =
     query === undefined || widerLine === undefined ? undefined : { ...query, line: widerLine };
   const exactKeys = new Set(exact.list?.rows.map(({ processInstanceKey }) => processInstanceKey));
-  // The substring search is expensive. If the exact search has found instances, the substring search is therefore refreshed only
-  // when an instance that it has found itself changes.
+  // The substring search is expensive. So while the exact search has results, the substring search is repeated only when one of
+  // its own results changes.
   const wider = useWiderList(widerQuery, (change) =>
     exactKeys.size === 0
       ? concerns(change)

@@ -12,7 +12,10 @@ export interface AuditLine {
   readonly group: AuditGroup;
   readonly actor: string | undefined;
   readonly change: string;
-  /** The process of the affected instances. If there is none, this names the tenant, unless that is the default tenant. */
+  /**
+   * The process of the affected instances. If the change concerns no process, this is the tenant, or undefined for the default
+   * tenant.
+   */
   readonly place: string | undefined;
   /** The key of the entity that the command was sent to. It is shown if the command has no process instance. */
   readonly key: string | null;

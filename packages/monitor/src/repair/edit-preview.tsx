@@ -46,8 +46,8 @@ export async function hasUnseenWarning(preview: Preview<DryRun>): Promise<boolea
 }
 
 /**
- * Awaits the request, and returns whether it was rejected for a reason that the preview now shows with its remedies. Any other
- * error is thrown.
+ * Awaits the request, and returns whether the server rejected it for a reason that the preview can display. In that case the
+ * preview has been reloaded, and shows the reason with its remedies. Any other error is thrown.
  */
 export async function isRejectedInPreview(
   request: Promise<unknown>,
@@ -67,7 +67,10 @@ interface EditPreviewProps {
   readonly processId: string | undefined;
   readonly nameOf: (elementId: string) => string;
   readonly refreshesCopies: boolean;
-  /** Called when the user toggles "Also refresh the copies". If undefined, that checkbox is not offered. */
+  /**
+   * Called when the user toggles the checkbox that also updates the local copies of the edited variables. If it is undefined,
+   * that checkbox is not shown.
+   */
   readonly onRefreshCopies: ((isOn: boolean) => void) | undefined;
   /** Reloads the fields after somebody else has changed one of their values. */
   readonly onReload: () => void;

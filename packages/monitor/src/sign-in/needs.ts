@@ -161,7 +161,10 @@ export const NEEDS = {
   ],
   openOperations: () => [{ anyOf: [['BATCH', 'READ', '*'], ...READING_AUDIT_LOG] }],
   openTasklist: () => [['COMPONENT', 'ACCESS', 'tasklist']],
-  /** The permission to open the admin page. `identity` is the older name of its component. */
+  /**
+   * The permission to open the admin page. Access to the component `identity` also counts, because that is the older name of the
+   * component `admin`.
+   */
   openAdmin: () => [
     {
       anyOf: [

@@ -81,8 +81,8 @@ export const importValue = object((field) => ({
   cardinality: field.int(0),
   collection: field.variant(COLLECTIONS),
   /**
-   * One page of imported message subscriptions, which are sent to their partitions before processing resumes after the import.
-   * `lastKey` is the page's last key, and `prepareKey` identifies the PREPARE command to acknowledge.
+   * One page of imported message subscriptions. They are sent to their partitions before the import ends and processing resumes.
+   * `lastKey` is the last key of the page. `prepareKey` is the key of the PREPARE command, which the receiver acknowledges.
    */
   subscriptions: field.listOf(messageSubscription),
   lastKey: field.key(NO_KEY),
@@ -100,11 +100,14 @@ export const importIntents = {
   RESOURCE_IMPORTED: event(3),
   INSTANCE: command(4),
   PART_STORED: event(5),
-  /** This event has the entries of the hierarchy's last part, and applies the entries of all parts to the state. */
+  /**
+   * A call hierarchy is imported in parts. This event carries the entries of the last part, and applying it adds the entries of
+   * all parts to the state.
+   */
   INSTANCE_IMPORTED: event(6),
   /**
-   * The engine has evaluated the collection of a multi-instance body whose number of items the source did not report. The record
-   * has the body's key.
+   * The import's source did not report how many items a multi-instance body has, so the engine has evaluated the input
+   * collection. The record's key is the key of that body.
    */
   COLLECTION_EVALUATED: event(7),
   MESSAGE: command(8),

@@ -29,8 +29,8 @@ export const messageSubscription = object((field) => ({
   /** The business ID that the process instance had when the subscription was opened. */
   businessId: field.identifier('', SINCE_8_10),
   /**
-   * If the subscription belongs to an inbound connector element, the fingerprint by which the connector addresses that element
-   * (ADR 160). It is empty in subscriptions that were opened before feature level 5.
+   * The fingerprint that identifies the subscribing element to its inbound connector (ADR 160). It is empty for other elements,
+   * and in subscriptions that were opened before feature level 5.
    */
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** If an inbound connector has computed `variables` for a particular element, the fingerprint that identifies that element. */

@@ -17,8 +17,8 @@ export const resourceDeletion = object(
     /** Whether the history of each instance that still runs at the deletion is deleted when that instance ends. */
     deletesHistory: field.boolean(false, STORED_ONLY_SINCE_8_10),
     /**
-     * Set when the deletion is distributed to other partitions. All distributed commands with a lower key have already been
-     * acknowledged by every partition.
+     * A key below which all distributed commands have been acknowledged by every partition. It is set when the deletion is
+     * distributed to the other partitions.
      */
     oldestPendingKey: field.key(NO_KEY, STORED_ONLY_SINCE_1_1),
   }),

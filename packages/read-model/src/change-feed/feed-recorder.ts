@@ -39,8 +39,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Records in `feedSkips` that the log has jumped over a range of positions, as it does after a restore. One jump has several
-   * LOWEST_KEY records; the first inserts the row, and the others change nothing.
+   * Records in the table `feedSkips` that the log has jumped over a range of positions, as it does after a restore. The log has
+   * several LOWEST_KEY records for one jump. The first of them inserts the row, and the others change nothing.
    */
   noteSkip({ statements }: Tables, { position, timestamp, value }: RecordOf<'LOWEST_KEY'>): void {
     const highestKey = makeKey(this.partitionId, value.previousCounter);
@@ -65,8 +65,8 @@ export class FeedRecorder {
   }
 
   /**
-   * Resets the recorder after a commit. While a gap in the history is being filled, the noted deletions are kept for a later
-   * write, because nothing is added to the change feed until then.
+   * Resets the recorder after a database commit. While a gap in the history is being filled, nothing is added to the change feed.
+   * The deletions that were noted in that time are therefore kept for a later write.
    */
   written(tables: Tables, { isRestoring }: RecordedWrite): void {
     tables.noted.written({ keepsDeletions: isRestoring });

@@ -1,6 +1,6 @@
 /**
  * Decides which partly masked values may be loaded into a form. A form submits whole objects, so the server has to put the hidden
- * parts back. It can do that for a field that is hidden because its name is masked. It cannot for a field that is hidden because
+ * parts back. The server can restore a field that is hidden because of its name. It cannot restore a field that is hidden because
  * it repeats the value of a masked variable.
  */
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';

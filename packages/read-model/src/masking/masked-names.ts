@@ -47,8 +47,9 @@ export class MaskedNames {
   }
 
   /**
-   * Whether any masked name also has its values hidden where they are repeated, for example in another variable. The pattern
-   * lists those names first and all other names in a final capture group, so this checks whether anything precedes that group.
+   * Whether the values of any masked name must also be hidden where they are repeated, for example in another variable. In
+   * `pattern`, such names come first, and all other names follow in a capture group. There are no such names if the pattern
+   * begins with that group.
    */
   get hidesAnyRepetitions(): boolean {
     return !this.pattern.source.startsWith('^(?:(');
@@ -62,14 +63,17 @@ export class MaskedNames {
     return valuesUnder(name, json, (each) => this.hidesRepetitions(each));
   }
 
-  /** Like `valuesIn`, but also returns the masked values whose repetitions elsewhere are not hidden. */
+  /**
+   * Returns all masked values in a variable. In contrast, `valuesIn` returns only the values that must also be hidden wherever
+   * they are repeated.
+   */
   allValuesIn(name: string, json: string): readonly string[] {
     return valuesUnder(name, json, (each) => this.has(each));
   }
 
   /**
-   * Replaces the masked fields of a JSON text with a placeholder, and leaves the other fields visible. If the whole object were
-   * hidden, anybody could hide it from other users by adding a masked field to it.
+   * Replaces the masked fields of a JSON text with a placeholder, and leaves the other fields visible. The whole object is
+   * deliberately not hidden. Otherwise anybody could hide an object from other users by adding a masked field to it.
    */
   hideFieldsIn(json: string): string {
     return splitAtFields(json, (field) => this.has(field)).around.join(HIDDEN);

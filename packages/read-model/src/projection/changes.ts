@@ -6,7 +6,7 @@ import type { Change } from '../progress.js';
 export class Changes {
   #instances = new Set<number>();
   #definitions = new Set<number>();
-  /** Whether some process instance has changed for which the key of its process definition is not known. */
+  /** Whether a process instance with an unknown process definition key has changed. */
   #hasUnknownDefinition = false;
   #isAllTouched = false;
   /** The definition that was added last. Most records concern the same definition as the previous record. */

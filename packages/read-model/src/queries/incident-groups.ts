@@ -35,9 +35,9 @@ export const INCIDENT_GROUPS: QueryDefinition<IncidentGroupsQuery, readonly Inci
 };
 
 /**
- * SQL for the key of the newest incident in the group `i`, which has the columns `cause` and `newestMs`. The time must be
- * compared, because keys of different partitions are not ordered by time. The index by cause is forced, because the index by time
- * would read all incidents of that millisecond for each cause.
+ * SQL that selects the key of the newest incident in the incident group `i`. It matches the group's time `newestMs`, because keys
+ * from different partitions are not ordered by time. It forces the index by cause, because the index by time would scan all
+ * incidents of that millisecond again for each group.
  */
 export const NEWEST_INCIDENT_KEY = `(SELECT max(key) FROM incidents INDEXED BY activeIncidentsByCause
   WHERE state = 0 AND cause = i.cause AND createdMs = i.newestMs)`;

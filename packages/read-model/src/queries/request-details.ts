@@ -1,4 +1,7 @@
-/** Reads the current steps of a request, its outcome, and the variables that may name its case. */
+/**
+ * Reads the details of a request, which is a process instance as the user who started it sees it: its current steps, its outcome,
+ * and the variables from which its display name may come.
+ */
 import type { RequestStep } from '@grevy/api';
 import { type CaseVariable, DISPLAY_NAME } from '@grevy/api/search';
 import { outcomeName } from '../entities/process-instances/outcome.js';

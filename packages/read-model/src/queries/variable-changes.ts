@@ -38,7 +38,8 @@ export function variableChanges(
     .prepare<Pick<VariableRow, 'instance'>>('SELECT instance FROM variables WHERE key = ?')
     .get(key);
   if (variable === undefined || !isVisible(database, keyTextOf(variable.instance), access)) return [];
-  // Check the permission on the job's instance, which may be another one, such as the parent or the sender of a signal.
+  // The job that changed the variable may belong to another process instance, such as the parent or the sender of a signal. The
+  // caller then needs the permission to read that instance too.
   const isReadable = (instance: number | null): boolean =>
     instance === variable.instance || (instance !== null && isVisible(database, keyTextOf(instance), access));
   return database

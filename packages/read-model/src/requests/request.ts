@@ -9,7 +9,10 @@ export type Request =
   | { readonly kind: 'ask'; readonly name: keyof Queries; readonly query: object; readonly access: Access }
   | { readonly kind: 'progress' };
 
-/** A request to wait until a record is visible. It is sent only between processes, because it reads no table. */
+/**
+ * A request to wait until the read model shows the log record at `position`. It reads no table, and is sent only between
+ * processes.
+ */
 export interface PositionRequest {
   readonly kind: 'reached';
   readonly partitionId: number;

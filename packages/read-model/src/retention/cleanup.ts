@@ -22,7 +22,7 @@ export interface CleanupSettings {
 }
 
 export class Cleanup {
-  /** The time between two rounds of steps. */
+  /** The time between two cleanup rounds. A round removes all expired history in small steps. */
   readonly periodMs: number;
   /** The shortest retention of any process. */
   readonly shortestMs: number;
@@ -39,7 +39,7 @@ export class Cleanup {
   readonly #pace = new RemovalPace();
   /** The time of the newest record, and the wall clock when a step first saw it. */
   #newestRecord = { recordTimeMs: -1, seenMs: 0 };
-  /** The latest rounds, each with the wall clock at its end. */
+  /** The latest cleanup rounds, each with the wall-clock time at which it ended. */
   #endedRounds: { readonly roundMs: number; readonly wallClockMs: number }[] = [];
 
   constructor(
@@ -107,9 +107,9 @@ export class Cleanup {
   }
 
   /**
-   * Returns the pause until the next step while no cleanup round is running. While the file has many free pages, the pause is at
-   * most `checkMs`. Those pages are kept for coming writes, so a frequent check lets them be released soon if writes stop, for
-   * example on a full disk.
+   * Returns how long to pause before the next step, while no cleanup round is running. If the database file has many free pages,
+   * the pause is at most `checkMs`. Free pages are kept only while new rows need them, so frequent checks release them soon after
+   * writes stop, as on a full disk.
    */
   #pauseBetweenRounds(checkMs = this.#load.windowMs): number {
     const keepsPages = hasManyFreePages(this.projection.tables.database);

@@ -25,7 +25,10 @@ interface CleanupTimes {
 export class Sweep {
   readonly #charge: Budget;
   #running: { readonly pass: Pass; readonly tables: Tables } | undefined;
-  /** The start of the period in which the last pass began. Periods follow the clock, so that replicas sweep at the same time. */
+  /**
+   * The start of the cleanup period in which the last sweep began. Periods are aligned with the clock, so that all replicas sweep
+   * at the same time.
+   */
   #sweptMs: number | undefined;
 
   constructor(

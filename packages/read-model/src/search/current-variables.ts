@@ -17,8 +17,8 @@ const CANCEL_POSITION = `(
   AND position < ended.until)`;
 
 /**
- * SQL for the position at which the termination began. It is null for history that was imported or projected by an older release,
- * unless a command has canceled the instance.
+ * SQL for the log position at which the termination of the process instance `ended` began. Imported history and history from
+ * older releases lack that position. For those, the position of the CANCEL command is used, or null if there was none.
  */
 const TERMINATION_POSITION = `coalesce(
   (SELECT commandPosition FROM instanceTerminations WHERE instance = ended.key), ${CANCEL_POSITION})`;

@@ -5,7 +5,7 @@
 import type { ComparedFields, FieldsWith, ResourceKind, RESOURCES, ResultFields } from '@grevy/api';
 import type { Searchable } from './searchable.js';
 
-/** The names of the fields in these parts of an entity. */
+/** The names of the fields that the entity `E` declares in the groups `Part`, such as `fields` or `hidden`. */
 type NamesIn<E, Part extends keyof Searchable> = Part extends keyof E ? keyof E[Part] : never;
 
 type MissingFields<F, E> =

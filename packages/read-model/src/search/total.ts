@@ -53,8 +53,8 @@ export function totalOf(
 }
 
 /**
- * Returns the total of a search that has to read all variables with a given name. Returns undefined if that would read too many
- * rows.
+ * Counts the matches of a search that filters by a variable, which means reading all variables of that name. Gives up and returns
+ * undefined if that would read too many rows.
  */
 export function cheapTotal(
   database: Database,
@@ -78,8 +78,8 @@ export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): nu
 }
 
 /**
- * Whether the search counts all root instances, apart from conditions that the table of precomputed counts supports. Such a count
- * is expensive, because no index selects root instances and every row has to be read.
+ * Whether the search's filter selects root process instances, and otherwise uses only fields that have precomputed counts.
+ * Counting the results is then expensive: no index selects root instances, so every row has to be read.
  */
 export function countsAllRoots({ counters }: Searchable, filter: Filter, { subset }: Condition): boolean {
   if (counters === undefined || subset !== undefined) return false;
@@ -138,9 +138,9 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
 }
 
 /**
- * Selects the keys of the matching instances from the index of variables alone. Returns undefined if the filter has other
- * conditions. The result may briefly include instances whose own rows are not written yet, so it is used only for large totals,
- * where that error does not matter.
+ * Returns SQL for the keys of the instances that have a matching variable, using only the index of variables. Returns undefined
+ * if the filter has other conditions too. The result may briefly include instances whose rows are not written yet, so it is used
+ * only for large totals, where that error does not matter.
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || variable.readsValue === true) return undefined;
@@ -172,8 +172,8 @@ function countedTotal(
   access: Access,
 ): number | undefined {
   if (counters === undefined || !usesOnly(filter, counters.fields)) return undefined;
-  // The table of precomputed counts is described as a searchable entity, so that the caller's access can be checked on it. It has
-  // other columns for the tenant and the process than the entity's own table.
+  // The caller's access must also be checked on the table of precomputed counts. That table has its own columns for the tenant
+  // and the process, so it gets its own `Searchable` description.
   const tenantId = counters.fields.tenantId?.source;
   const counts: Searchable = {
     ...counters,

@@ -7,7 +7,7 @@ import { HIDDEN_TEXT, MaskedNames } from '../masking/masked-names.js';
 import type { Database } from '../storage/sqlite.js';
 import type { Condition } from './field.js';
 
-/** SQL expressions for a JSON text. */
+/** The SQL expressions with which a query reads a stored JSON text, which may be stored truncated. */
 interface SearchedJson {
   /** The JSON text, or only its beginning if `isCut` is true. */
   readonly value: string;

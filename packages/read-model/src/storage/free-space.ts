@@ -38,8 +38,9 @@ export function releaseFreePages(database: Database, keptPages = 0): boolean {
 }
 
 /**
- * Copies a file of version 7 or older once, to give it the pointer map that shrinking needs. The file must not be open elsewhere.
- * @throws {Error} when the file cannot be copied, for instance on a full disk; it is unchanged then
+ * Rewrites a database file of schema version 7 or older with SQLite's incremental `auto_vacuum`, so that the file can shrink. The
+ * file must not be open elsewhere.
+ * @throws {Error} if the file cannot be copied, for instance on a full disk; it is unchanged then
  */
 export async function makeShrinkable(file: string, requireSpace?: RequireSpace): Promise<void> {
   const copy = `${file}.compacting`;

@@ -1,8 +1,8 @@
 /**
- * The additions to the schema since version 8. The version number stays 8, so that an older release can still open the file after
- * a rollback. Each addition is therefore a table, an index or a column (added-columns.ts) that older releases ignore (ADR 49).
- * The statements run at every start.
- * An older release does not update the additions. The comment on each says why it is still correct afterwards.
+ * The additions to the database schema since version 8. The version number stays 8, so that an older release can still open the
+ * file after a rollback. Each addition is therefore a table, an index or a column (added-columns.ts) that older releases ignore
+ * (ADR 49). The statements run at every start.
+ * An older release does not keep the additions up to date. The SQL comment on each addition explains why that does no harm.
  */
 import { IS_ABORTED_JOB, IS_COMPLETED_JOB, IS_RETRIED_JOB, IS_RUNNABLE_JOB } from '../entities/jobs/row.js';
 import { INDEXED_VALUE_LENGTH } from '../limits.js';

@@ -158,7 +158,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     const writes = [...this.#announced].map(async ([partitionId, position]) => {
       this.#awaitedChannel.postMessage({ partitionId, position } satisfies Awaited);
       if (await this.#untilWritten(partitionId, position, MAX_ANNOUNCED_WAIT_MS)) return;
-      // The write has timed out, so the writer seems stuck. Later queries do not wait for these changes again.
+      // The changes were not written to the database in time, so the writer seems to be stuck. Later queries do not wait for
+      // these changes again.
       this.#announced.delete(partitionId);
       this.#missed.add(partitionId);
     });

@@ -36,8 +36,8 @@ export function shownStep(
   const isConnector = isConnectorType(step.jobType);
   let { isIncomplete } = step;
   /**
-   * Converts single values to items for the response, without duplicates. It stops at `MAX_SHOWN_STEP_VALUES`, so a large
-   * variable costs no more than a small one.
+   * Converts the leaf values of variables to items of the response, without duplicates. It stops after `MAX_SHOWN_STEP_VALUES`
+   * items, so a large variable costs no more than a small one.
    */
   const collect = <Item>(
     leaves: Iterable<Leaf>,
@@ -144,8 +144,8 @@ function* inputPaths(
   if (skipsUnchanged && !reached.some((part) => isWithin(path, part) || isWithin(part, path))) return;
   const [old, next] = [before.shown?.at(path), after.shown?.at(path)];
   const isParentOpen = path.length === 0 || isOpen(before.shown?.at(path.slice(0, -1)));
-  // The caller sees no value at this path. If the value exists but is masked, the path is still yielded. Otherwise the value is
-  // missing, or the path names a field in all items of a list, and the parent path is used instead.
+  // The caller sees no value at this path. If the value exists but is masked, the path is yielded anyway. In all other cases the
+  // parent path is used instead: the value is missing, or the path selects a field from every item of a list.
   if (
     old === undefined &&
     !(isParentOpen && fits(before.shown?.at(path.slice(0, -1)), path.at(-1))) &&
@@ -194,8 +194,8 @@ function inputAt(leaf: Leaf, hidesEquality: boolean): StepInput {
 }
 
 /**
- * Returns the paths of the lists from which a failed multi-instance iteration takes its item. The correction offers only that
- * item for editing, and skips the rest of these lists.
+ * Returns the paths of the input collections of a failed multi-instance iteration. The user is offered only the iteration's own
+ * item for editing, so the other items of these lists are skipped.
  */
 function listsWithRow(fields: readonly ReportedField[], field: ReportedField): readonly Path[] {
   if (field.input.length > 0) return [];

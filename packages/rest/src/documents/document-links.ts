@@ -65,8 +65,8 @@ export function isSameSecret(given: string, expected: string): boolean {
 }
 
 /**
- * Signs a link's expiry time and its creator, if it has one. A slash separates the two. Without it, an attacker could remove the
- * creator and append its text to the expiry time, and the signature would still match.
+ * Signs a link's expiry time together with the link's creator, if there is one. A slash separates the two values. Without the
+ * slash, an attacker could move the creator's text into the expiry time, and the signature would still match.
  */
 function signatureOf({ linkSecret }: DocumentEntry, expires: string, sealedMaker: string | null): string {
   const signed = sealedMaker === null ? expires : `${expires}/${sealedMaker}`;

@@ -15,8 +15,8 @@ export interface LinkMaker {
   /** Distinguishes a stored user from a later user of the same name. It is undefined if the creator used a token. */
   readonly creationKey?: Key;
   /**
-   * For a creator who signed in with a token: `claims` are the token's claims that matched a mapping rule, and `groupIds` are the
-   * groups through which the creator had rights.
+   * This field and `groupIds` are set only if the link's creator signed in with a token. `claims` has the token's claims that
+   * matched a mapping rule. `groupIds` lists the groups that gave the creator rights.
    */
   readonly claims?: object;
   readonly groupIds?: readonly string[] | undefined;

@@ -4,7 +4,10 @@ import { documentEntries, type JsonDocument } from '@grevy/protocol';
 import { HIDDEN, variablesOfPath } from '@grevy/read-model';
 import { type HistoryReader, isAmong } from './history-reader.js';
 
-/** The variables that a name such as `customer.city` may stand for, each with the fields below it. The longest name is first. */
+/**
+ * The ways to read a dotted name such as `customer.city`: as a variable of that whole name, or as the field `city` of the
+ * variable `customer`. The longest variable name comes first.
+ */
 export type VariablePath = ReturnType<typeof variablesOfPath>;
 
 export function variablePathOf(name: string): VariablePath {

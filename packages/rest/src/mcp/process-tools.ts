@@ -1,4 +1,7 @@
-/** The tools of `/mcp/processes`: each process with an MCP start event, and three tools that follow an instance (ADR 50). */
+/**
+ * The MCP tools of `/mcp/processes` (ADR 50). There is one tool for each process with an MCP start event. Three more tools read
+ * an instance, its variables and its incidents.
+ */
 import { MAX_PAGE_ITEMS, type MessageSubscription, type PageRequest, type SearchPage } from '@grevy/api';
 import { correlateMessage } from '@grevy/gateway/commands/correlate-message';
 import {

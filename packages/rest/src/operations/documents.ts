@@ -176,8 +176,8 @@ async function createAll(
 }
 
 /**
- * Returns the entry if the given hash matches. Documents have no tenant, so the hash proves that the caller has seen the
- * reference.
+ * Returns the document's entry if the caller has given the right content hash, and throws otherwise. Documents have no tenant
+ * that could restrict access. Instead, the hash proves that the caller has seen a reference to the document.
  */
 function withHash(entry: DocumentEntry, given = ''): DocumentEntry {
   if (isSameSecret(given.toLowerCase(), entry.contentHash)) return entry;

@@ -83,8 +83,8 @@ export function migrationResultOf(key: string, report: MigrationReport, { access
 }
 
 /**
- * Hides the model texts of a finding from a caller who may migrate but not read the models. Job types and the events that
- * instances wait for stay visible.
+ * Hides the texts that a finding quotes from the BPMN models. This is for a caller who may migrate instances but may not read the
+ * models. Job types and the events that instances wait for stay visible.
  */
 function withoutTexts(kept: KeptPropertyValue): KeptPropertyValue {
   if (['JOB_TYPE', ...CHANGED_EVENT_PROPERTIES].includes(kept.property)) return kept;

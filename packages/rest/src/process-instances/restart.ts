@@ -37,8 +37,8 @@ import { haveAllBrokers, linkedKeysOf } from './restart-links.js';
 type Request = Read<typeof restartRequest>;
 
 /**
- * The result of a restart. `restartedAs` is the new instance's key, and is null for a dry run of a restart that has not happened
- * yet.
+ * The result of restarting a process instance. `restartedAs` is the key of the new instance. In a dry run it is null, unless the
+ * instance has been restarted before.
  */
 export type RestartOutcome = RestartPreview & { readonly isRepeated: boolean };
 

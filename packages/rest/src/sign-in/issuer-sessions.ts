@@ -107,8 +107,9 @@ export class IssuerSessions implements SignInMethod {
     if (presented === undefined) return undefined;
     const { tokens } = this.#renewals.newest(id, presented);
     const nowMs = this.runtime.now();
-    // A session ends when it has been idle for too long, even if its refresh token still works. Some issuers cannot revoke that
-    // token, so a signed-out cookie would otherwise stay usable, and its sign-out would have to be remembered for ever.
+    // A session ends when it has been idle for too long, even if its refresh token still works. Some issuers cannot revoke
+    // refresh tokens. Without this timeout, the cookie of a signed-out session would stay valid, so the server would have to
+    // remember the sign-out for ever.
     if (nowMs >= tokens.expiresAtMs + TOKEN_SESSION_IDLE_MS) return undefined;
     return {
       // A sign-out must be remembered for as long as any copy of the session cookie is valid. A copy that another gateway has

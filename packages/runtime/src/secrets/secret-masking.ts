@@ -153,7 +153,7 @@ function preferringCredentials(secrets: readonly MaskedSecret[]): readonly Maske
   return [...secrets].sort((one, other) => Number(one.isSetting === true) - Number(other.isSetting === true));
 }
 
-/** Decodes Base64 to Latin-1, with one character per byte, which is a form that `occurrencesIn` recognizes. */
+/** Decodes Base64 to a string with one character per byte (Latin-1). `occurrencesIn` can find secrets in that form. */
 function decoded(base64: string): string {
   return Buffer.from(unescape(base64), 'base64').toString('latin1');
 }

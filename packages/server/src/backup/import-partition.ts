@@ -1,4 +1,7 @@
-/** Fills the log of a partition with records that keep their positions: those of a backup, or of a single broker. */
+/**
+ * Fills the log of a partition with existing records, which come from a backup or from a single broker. The records keep their
+ * positions.
+ */
 import { appendAll, batchesOfSkip, decodeLog, type Skip } from '@grevy/broker';
 import type { Cluster } from '@grevy/cluster';
 import { type AppendRequest, LogError, type LogCursor, logStartAt, type PartitionLog } from '@grevy/log';

@@ -13,8 +13,8 @@ export function hostFlag(configuration: Configuration): string | undefined {
 }
 
 /**
- * Returns the default host of the port between brokers. A `network.host` with a specific address wins, so that `--host 0.0.0.0`
- * never exposes this port more widely than the settings do.
+ * Returns the default host on which a broker listens for other brokers. If the setting `network.host` is a specific address, it
+ * overrides the flag `--host`. So `--host 0.0.0.0` never exposes this port more widely than the settings do.
  */
 export function clusterHost(configuration: Configuration): string {
   const networkHost = configuration.value(SETTINGS['zeebe.broker.network.host']);

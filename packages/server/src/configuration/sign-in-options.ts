@@ -40,8 +40,8 @@ export function sessionSecret(configuration: Configuration): string | undefined 
       `${SIGN_IN}.sessionSecret must have at least ${MIN_SESSION_SECRET_LENGTH} characters.`,
     ]);
   }
-  // A cluster secret that is too short is ignored. A single broker may have such a secret, because it does not validate that
-  // setting.
+  // Without a session secret, the cluster secret is used, unless it is too short. That can happen on a single broker, which does
+  // not validate the cluster secret.
   const secret = given ?? clusterSecretOf(configuration) ?? '';
   return secret.length < MIN_SESSION_SECRET_LENGTH ? undefined : secret;
 }
@@ -83,8 +83,8 @@ function signInOfOidc(configuration: Configuration): BrowserSignInSettings | und
     serverAddress: configuration.value(SETTINGS[`${SIGN_IN}.serverAddress`]),
     redirectUri,
     readsUserInfo: configuration.value(SETTINGS[`${OIDC}.userInfoEnabled`]),
-    // The post-logout URI is derived from the redirect URI, which behind a proxy may be the only setting that has the public
-    // address.
+    // The post-logout URI is derived from the redirect URI. Behind a proxy, the redirect URI may be the only setting that
+    // contains the server's public address.
     postLogoutUri: `${/^(.*)\/sso-callback$/.exec(redirectUri)?.[1] ?? '{baseUrl}'}/post-logout`,
     signsOutAtIssuer: configuration.value(SETTINGS[`${OIDC}.idpLogoutEnabled`]),
   };

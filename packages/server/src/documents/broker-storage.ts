@@ -9,7 +9,10 @@ export interface BrokerStorageOptions {
   /** The replicated storage of a cluster, or undefined for a single broker. */
   readonly replicated: ObjectStorage | undefined;
   readonly dataDirectory: string | undefined;
-  /** Below this free space, the broker rejects commands. Uploads stop earlier, so that they never cause that. */
+  /**
+   * The free disk space below which the broker rejects commands. Document uploads are refused at a higher threshold, so that they
+   * never fill the disk that far.
+   */
   readonly neededDiskBytes: number;
 }
 

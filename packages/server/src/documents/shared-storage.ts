@@ -1,4 +1,7 @@
-/** A storage outside the installation's own data. A restored copy only reads it, because the documents belong to the original (ADR 76). */
+/**
+ * Wraps a document storage that lies outside the installation's own data. An installation that is a restored copy of another may
+ * only read this storage, because the documents belong to the original installation (ADR 76).
+ */
 import { type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
 
 /** Returns whether the server is a restored copy, or undefined in a standalone gateway that has not heard from a broker yet. */

@@ -19,7 +19,7 @@ import {
 import { RefusedRecordsTransfer } from './refused-records-transfer.js';
 
 export class ServerRefusedRecords {
-  /** This broker's handling of its own refused records, or undefined until the broker has started. */
+  /** Manages the records that exporter targets have refused on this broker. It is undefined until the broker has started. */
   own: BrokerRefusedRecords | undefined;
   /** The control of the refused records of all brokers, or undefined until this broker has started. */
   control: RefusedRecordsControl | undefined;

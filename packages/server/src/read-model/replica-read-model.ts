@@ -200,8 +200,8 @@ export class ReplicaReadModel {
   }
 
   get #mayBeIncomplete(): boolean {
-    // A `completeSinceMs` of 0 means that the history has no gap. A purge resets it to 0, so it may differ from the accepted
-    // value although nothing is missing.
+    // `completeSinceMs` is 0 if the history has no gap. That case is excluded first, because a purge resets the field to 0. The
+    // field may then differ from `#acceptedSinceMs` although no history is missing.
     return this.#isNew || (this.#completeSinceMs > 0 && this.#completeSinceMs !== this.#acceptedSinceMs);
   }
 
@@ -239,7 +239,8 @@ export class ReplicaReadModel {
     if (status.exporting.phase === 'PAUSED') return true;
     if (status.isFollower === true) await partition.operate({ kind: 'update-replica-exporters' });
     else if (this.#isLevelLeader) return true;
-    // The status is read again, because on a follower the operation above may have advanced the confirmed position.
+    // The status is read again, because on a follower the operation `update-replica-exporters` may have advanced the confirmed
+    // log position.
     const position = partition.status.confirmedPosition;
     const isLevel = await readModel.reached(
       this.options.partitionId,
@@ -252,8 +253,8 @@ export class ReplicaReadModel {
 
   async #check(): Promise<void> {
     const { runtime, logger, partitionId, isJoining } = this.options;
-    // A follower's read model may fall far behind, because back-pressure ignores it. The flag is therefore cleared, so that the
-    // read model must catch up again when this replica next becomes the leader.
+    // A follower's read model may fall far behind the log, because back-pressure does not wait for it. Clearing `#isLevelLeader`
+    // makes the read model catch up again when this replica next becomes the leader.
     if (this.#partition?.status.isFollower === true) this.#isLevelLeader = false;
     // A replica with a gap in its history keeps asking the other replicas for their read models. One that was down may return
     // with the complete history.

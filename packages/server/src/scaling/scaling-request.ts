@@ -1,4 +1,4 @@
-/** The requests that a broker or gateway sends to the coordinator of changes. They are sent as JSON. */
+/** The requests that a broker or gateway sends to the coordinator of cluster changes, such as scaling. They are sent as JSON. */
 import type { ChangeRequest, ChangeResponse, ClusterResponse, Refusal } from '@grevy/scaling';
 
 export type ScalingRequest =

@@ -3,7 +3,7 @@
 /** A request that is still open after this time counts as unanswered, because every timeout of the gateway is shorter. */
 export const RESPONSE_TIMEOUT_MS = 180_000;
 
-/** The time within which the product has to become idle, even after a restart or a failover. */
+/** The time within which the simulated Grevy cluster has to become idle, even after a restart or a failover. */
 export const REST_TIMEOUT_MS = 120_000;
 
 /** A scenario that writes more records than this is assumed to have an endless loop in a model, and is abandoned. */
@@ -56,5 +56,8 @@ export const SMALL_MESSAGE_BYTES = 128 * 1024;
 export const SMALL_LOOP_STEPS = 20;
 export const SMALL_BATCH_COMMANDS = 5;
 
-/** A field with a higher maximum is only filled up to this size, so that its request stays below the maximum message size. */
+/**
+ * The maximum size to which a test fills a request field, even if the API allows more. It keeps the request below the maximum
+ * message size.
+ */
 export const MAX_FILLED_FIELD_BYTES = 256 * 1024;

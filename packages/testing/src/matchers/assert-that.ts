@@ -1,4 +1,4 @@
-/** The checks as assertions that need no test runner, for node:test and all others. */
+/** Wraps the checks of process instances as assertions that throw, so that they work with node:test and any other test runner. */
 import { AssertionError } from 'node:assert';
 import type { ProcessId, ProcessTypes } from '@grevy/client';
 import type { ElementIdIn, VariableValue } from '../model-types.js';

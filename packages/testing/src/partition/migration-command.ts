@@ -11,11 +11,14 @@ export interface MigrationOptions {
   readonly processId?: ProcessId;
   /** The target version. The default is the latest version. */
   readonly version?: number;
-  /** The ids that have changed, as `{ source: 'target' }`. `null` leaves an element unmapped although its id is equal. */
+  /**
+   * Maps the ids of source elements to their new ids in the target process. Elements with the same id in both processes are
+   * mapped automatically, unless their value here is `null`.
+   */
   readonly mapping?: Readonly<Record<string, ElementId | null>>;
   /**
-   * Catch events of the target that should subscribe to the target's message, signal, timer or condition instead of keeping the
-   * old one.
+   * The catch events, by their ids in the target process, that should drop their old subscription. They subscribe to the message,
+   * signal, timer or condition of the target process instead.
    */
   readonly resubscribe?: readonly ElementId[];
   /** Elements of the target whose jobs are created anew if anything about them differs. */

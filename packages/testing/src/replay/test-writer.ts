@@ -65,8 +65,8 @@ export class TestWriter implements ReplayEngine {
    */
   readonly #instanceKeys = new Set<Key>();
   /**
-   * For each message or signal, how many times the test's instance has already received it ahead of the recording. The test need
-   * not send those again when the recording reaches them.
+   * Counts the messages and signals that the test's instance has received earlier than the recorded instance did. When the replay
+   * reaches one of them in the recording, the test need not send it again.
    */
   readonly #received = new Map<string, number>();
   readonly #listenerIds = new Set<string>();
@@ -258,7 +258,7 @@ export class TestWriter implements ReplayEngine {
     const { key, intent } = command;
     if (intent === 'CANCEL')
       return !jobs.has(key) && timers.get(key) === undefined && !elementInstances.has(key);
-    // A job with an uncaught error keeps its retries, so they need no update.
+    // A job that has thrown an uncaught BPMN error still has its retries, so the test need not update them.
     if (kindOf(command) === 'JOB UPDATE_RETRIES') return jobs.get(key)?.state === 'ERROR_THROWN';
     return this.#countReceived(command, 0) > 0;
   }
@@ -279,8 +279,8 @@ export class TestWriter implements ReplayEngine {
     businessId = '',
   ): void {
     const { messageName: name, correlationKey, variables } = message;
-    // If the test involves called processes, the message gets no time to live. A buffered message would also reach called
-    // instances that subscribe later.
+    // If the test involves called processes, the message's time to live is 0. Otherwise the message would be buffered, and would
+    // also reach called instances that subscribe later.
     const timeToLiveMs = this.#source.recording.definitions.processCount > 1 ? 0 : USUAL_TTL_MS;
     this.#play({
       kind: 'publish',
@@ -293,8 +293,8 @@ export class TestWriter implements ReplayEngine {
   }
 
   /**
-   * Adapts a recorded migration for `engine.migrate`. That method maps equal ids, so elements that the recorded plan left
-   * unmapped are excluded explicitly.
+   * Adapts a recorded migration for the test engine's `migrate`. That method automatically maps elements that have the same id in
+   * both versions. If the recorded migration left such an element unmapped, this excludes it explicitly.
    */
   #toLatestVersion(command: DraftOf<'PROCESS_INSTANCE_MIGRATION'>): Draft {
     const { key, value } = command;

@@ -1,4 +1,4 @@
-/** Values and calls as the source code of a test. */
+/** Generates the source code of values and function calls for a generated test. */
 import { EXACT_JSON } from '@grevy/client';
 
 /** A piece of source code that is printed verbatim instead of as a literal. */

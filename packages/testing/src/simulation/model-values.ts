@@ -83,8 +83,8 @@ export class ModelValues {
   }
 
   /**
-   * Generates the result of a worker or sender that the contract does not describe. The result has a value for each variable that
-   * neither the contract declares nor the model writes.
+   * Generates the variables that a simulated worker or message sender returns in addition to those that the project's contract
+   * file declares. Variables that the model writes itself are left out too.
    */
   variablesBesides(declared: ReadonlySet<string>, elementId: string, random: Random): JsonObject {
     const all = Object.entries(this.startVariables(elementId, random));

@@ -1,4 +1,7 @@
-/** Values for the cluster variables that start events read. Without them, the processes could not be deployed. */
+/**
+ * Generates values for the cluster variables that the expressions of start events read. The processes cannot be deployed without
+ * these variables.
+ */
 import type { ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';

@@ -46,7 +46,8 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
       yield { kind: 'incomplete', place: { file, xml: table.xml }, message };
     }
     for (const [xml, message, evidence] of problems) {
-      // A finding that is marked as certain fails a strict check. Only projects that have a contract file get such findings.
+      // A finding with `isCertain` makes a strict check fail. A proven problem gets that flag only if the project has a contract
+      // file.
       const isCertain = evidence === 'proven' && flow.models.contract !== undefined;
       yield { kind: 'decision-table', place: { file, xml }, message, isCertain };
     }

@@ -40,8 +40,8 @@ export function* unreadDecisions(flow: DataFlow): Generator<Mistake> {
 }
 
 /**
- * Returns the names under which a model might try to read a decision's result. They include the first part of an ID such as
- * `risk-level`, which FEEL reads as a subtraction.
+ * Returns the names by which a modeller might try to read a decision's result. For an ID such as `risk-level` they include
+ * `risk`, because FEEL reads that ID as `risk` minus `level`.
  */
 function aliasesOf({ id, xml, resultName }: DecisionVariables): ReadonlySet<string> {
   const outputs = [...descendantsOf(xml)].filter(({ localName }) => localName === 'output');

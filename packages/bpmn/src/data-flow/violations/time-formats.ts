@@ -4,7 +4,8 @@ import type { Shape, TimeText } from '../shape.js';
 type Format = 'date' | 'time' | 'date-time';
 
 /**
- * For each textual form of a time, its description and the FEEL expressions that convert the placeholder `VALUE` to each format.
+ * Describes each kind of date or time string (`is`), and gives the FEEL expression that converts it to each JSON Schema format.
+ * `VALUE` is a placeholder for the string.
  */
 const TEXTS: Readonly<Record<TimeText, { readonly is: string } & Partial<Record<Format, string>>>> = {
   date: { is: 'a date without a time', 'date-time': 'string(VALUE) + "T00:00:00Z"' },

@@ -43,8 +43,8 @@ import { formatText } from '../../terminal/format-text.js';
 export const NOUN = 'process instance';
 
 /**
- * The variables that instances would lack if the migration were run with a remedy option that evaluates their input mappings
- * again.
+ * Some options of a migration, such as recreating jobs, evaluate input mappings again. This lists the variables that instances
+ * would lack for those mappings if the option `remedy` were used.
  */
 export interface MissingAfterRemedy {
   readonly remedy: RemedyOption;
@@ -54,7 +54,10 @@ export interface MissingAfterRemedy {
 
 export interface Findings extends MigrationResult, MigrationVariables {
   readonly missingAfterRemedies?: readonly MissingAfterRemedy[];
-  /** One repair command for each instance whose tokens a modification can repair. It is set only after the migration. */
+  /**
+   * One `grevy` command for each migrated instance that needs its tokens repaired by a modification. It is set only after the
+   * migration has run.
+   */
   readonly repairCommands?: readonly string[];
 }
 

@@ -31,8 +31,8 @@ export const setVariablesWithWarnings: ZbctlCommand = {
 
 /**
  * Handles a failure of the REST request that looks for warnings. Most failures are ignored, because the command must also work
- * without the REST API. It throws only if the variables contain the placeholder of a masked value, which the gRPC call would
- * store as it is.
+ * without the REST API. The function throws only if the server reports that a variable contains the placeholder of a masked
+ * value. The following gRPC call would store that placeholder as the real value.
  */
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')

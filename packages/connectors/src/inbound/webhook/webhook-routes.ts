@@ -1,7 +1,7 @@
 /**
- * Routes each webhook path to its listeners (spec 34 §5). A path belongs to one tenant, and within it to the BPMN process that
- * has had the path longest. Each version of that process has one listener for it. All connector runtimes reach the same result
- * (ADR 160).
+ * Routes each webhook URL path to its listeners (spec 34 §5). A path belongs to one tenant. Within that tenant, it belongs to the
+ * BPMN process that has used the path longest, and each version of that process has one listener for it. All connector runtimes
+ * choose the same owner (ADR 160).
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Seniority } from '../deployed-elements.js';
@@ -12,7 +12,7 @@ import type { WebhookTenants } from './webhook-tenants.js';
 
 export interface Webhook {
   readonly context: ListenerContext;
-  /** The elements of the versions for which this listener owns the path. */
+  /** The webhook's BPMN elements. Only the process versions in which this listener owns the webhook's URL path are included. */
   readonly elements: readonly InboundElement[];
   /** Creates the guards for a request. It is undefined while the listener is down. */
   readonly guardsOf: GuardsOf | undefined;
@@ -26,8 +26,8 @@ interface Claim {
   context: ListenerContext;
   guardsOf?: GuardsOf | undefined;
   /**
-   * The process version since which the process has used the webhook path. It is looked up only if several processes compete for
-   * the path.
+   * How long the BPMN process has had the webhook path, given as the process version that began to use it. This is looked up only
+   * if several processes compete for the path.
    */
   since?: Seniority;
   /** Why the listener does not own the path. */

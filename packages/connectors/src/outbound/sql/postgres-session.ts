@@ -262,7 +262,10 @@ function timedOut(timeoutMs: number, cause: Error): Error {
   });
 }
 
-/** Converts a failure to a connector error. Its code is the SQLSTATE, or `408`, as for HTTP, if the server gave none. */
+/**
+ * Converts a failure to a connector error. The error's code is PostgreSQL's SQLSTATE. If the connection has failed, the code is
+ * `408`, like HTTP's timeout status.
+ */
 function failureOf(error: unknown, settings: SessionSettings): ConnectorError {
   if (error instanceof ConnectorError) return error;
   if (!(error instanceof pg.DatabaseError)) {

@@ -36,7 +36,8 @@ export interface NextOutput {
 }
 
 /**
- * Evaluates the output element of a completing child, and prepares its addition to the output collection.
+ * Evaluates the `outputElement` expression of an ad-hoc sub-process for a child that completes. The result is added to the output
+ * collection only when the caller calls `write`.
  * @param child the inner instance or event sub-process that completes
  */
 export function nextOutput(

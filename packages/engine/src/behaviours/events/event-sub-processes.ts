@@ -35,8 +35,8 @@ export function triggerEventSubProcess(scope: ElementContext, start: StartEvent)
 
 /**
  * Activates the event sub-process that has interrupted the scope, so that the scope does not stay empty forever. The sub-process
- * is found by the scope's `interruptingElementId`, and not by its event trigger. The trigger may be gone, because a client may
- * have activated another instance of the sub-process, which consumed it.
+ * is looked up by the scope's `interruptingElementId`, because its event trigger may be gone. A client may have activated another
+ * instance of the sub-process, and that instance would have consumed the trigger.
  */
 export function activateInterruptingEventSubProcess(scope: ElementContext): void {
   const { interruptingElementId } = scope.processing.state.instanceOf(scope.key);

@@ -1,8 +1,8 @@
 /**
  * Schedules the next occurrence of a cyclic timer that has fired (spec 12 §12.10). If the cycle cannot be evaluated, the timer is
- * parked: it stays unscheduled until the resulting incident is resolved.
- * A parked start timer is also scheduled again when the cluster variable that its cycle reads is corrected, or when its schedule
- * is resumed (ADR 129).
+ * "parked": it has no due date until the resulting incident is resolved.
+ * A parked timer of a start event also gets a due date when a user resumes its schedule, or corrects a cluster variable that the
+ * cycle reads (ADR 129).
  */
 import {
   dueDateAfterPause,
@@ -25,8 +25,8 @@ export function isParked({ dueDate }: ValueOf<'TIMER'>): boolean {
 }
 
 /**
- * Returns the due date of a timer that is no longer parked: one interval from now, or the start of the cycle if it is yet to
- * begin.
+ * Returns the next due date of a timer cycle that was parked, which means left without a due date. The date is one interval from
+ * now, or the start of the cycle if that still lies ahead.
  */
 export function dueDateAfterParking(
   { now, feelRuntime: { zone } }: Processing,
@@ -56,7 +56,7 @@ export function repeatTimer(
     writeTimerCreated(processing, { ...fired, dueDate: PARKED_MS, repetitions });
     return;
   }
-  // An operator may fire a parked timer, whose cycle then continues from now.
+  // A parked timer has no due date, but an operator can fire it. Its cycle then continues from the current time.
   const [dueDateMs, afterMs] = isParked(fired)
     ? [processing.now, processing.now]
     : [fired.dueDate, firedAtMs];
@@ -86,8 +86,8 @@ export function dueDateWithoutMissedRuns(
 }
 
 /**
- * Reschedules the event's timers that were left unscheduled because their cycle could not be evaluated. They become due one
- * interval from now. It is called before the event completes.
+ * Reschedules the timers of this BPMN event that have no due date because their cycle could not be evaluated. They become due one
+ * interval from now. This function is called before the BPMN event completes.
  */
 export function scheduleParkedTimers(
   context: ElementContext<BoundaryEvent | StartEvent>,
@@ -117,8 +117,9 @@ export function scheduleParkedTimers(
 }
 
 /**
- * Returns the keys of the entities that may own this event's timer. For a boundary event, these are the element instances in its
- * flow scope. For a start event, it is the scope around its event sub-process, or else the process definition.
+ * Returns the keys of the entities that may own the timer of this BPMN event. For a boundary event, these are the element
+ * instances in its flow scope. For the start event of an event sub-process, it is the enclosing scope. For a top-level start
+ * event, it is the process definition.
  */
 function possibleOwnersOf(context: ElementContext<BoundaryEvent | StartEvent>): readonly Key[] {
   const { processing, element, value } = context;

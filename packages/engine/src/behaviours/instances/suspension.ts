@@ -147,8 +147,9 @@ export function inheritSuspension(processing: Processing, process: ProcessInstan
 }
 
 /**
- * Releases the suspended jobs and deferred commands of an instance that has begun to terminate. Otherwise the termination could
- * wait for ever, for a `canceling` listener whose job is suspended, or for a command that was deferred because it was too large.
+ * Releases the suspended jobs and deferred commands of an instance that has begun to terminate. Otherwise the termination might
+ * never end. It could be waiting for the suspended job of a `canceling` listener, or for a command that was deferred because it
+ * was too large.
  */
 export function releaseListenersOfTermination(processing: Processing, processInstanceKey: Key): void {
   const { state } = processing;

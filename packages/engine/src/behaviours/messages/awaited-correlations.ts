@@ -8,8 +8,8 @@ import type { Processing } from '../../kernel/processing.js';
 import type { MessageSubscription } from '../../state/message-subscriptions.js';
 
 /**
- * Ends the correlation successfully, because an element has consumed its message.
- * @param subscription the subscription before this change
+ * Reports success to the client that waits for a message to be correlated, because a BPMN element has consumed the message.
+ * @param subscription the message subscription as it was before the message was consumed
  */
 export function messageWasTaken(processing: Processing, subscription: MessageSubscription): void {
   const correlation = correlationOf(processing, subscription);

@@ -67,8 +67,9 @@ export function canStartNow(
 }
 
 /**
- * Whether a message can start an instance once its claim on a business id is granted. Unlike `canStartNow`, this ignores other
- * pending claims. Otherwise two messages with the same correlation key and business id would block each other for ever.
+ * Whether a message can start an instance, once the message has been granted its business id. Unlike `canStartNow`, this ignores
+ * other messages that still wait for such a grant. Otherwise two messages with the same correlation key and business id would
+ * block each other for ever.
  */
 export function canStartWithGrant(
   processing: Processing,
@@ -158,8 +159,10 @@ export function startByBufferedMessage(
 }
 
 /**
- * Releases the business id of an ended root instance and, if ids must be unique, passes it to the oldest waiting message.
- * @param ended the element instance before it ended or was migrated; anything but a root process instance is ignored
+ * Releases the business id of an ended root instance. If business ids must be unique, the oldest start message that waits for
+ * this id then gets it.
+ * @param ended the element instance before it ended or was migrated. The call does nothing unless this is a root process
+ * instance.
  */
 export function startByBufferedMessageWithId(
   processing: Processing,
@@ -190,8 +193,8 @@ function isOlder(claim: WaitingClaim, message: KeyedMessage): boolean {
 }
 
 /**
- * Returns a filter for the buffered messages that can start an instance now. It leaves out two kinds that will be delivered later
- * anyway: messages in a message queue, and messages that wait for a business id that is still taken.
+ * Returns a predicate for the buffered messages that can start an instance now. It excludes messages that will be delivered later
+ * anyway: those in a message queue, and those whose business id is still taken by another instance.
  * @param freedId a business id that has just become free
  */
 function canStartFromBuffer(

@@ -16,8 +16,8 @@ import { cancelUserTask, cancelUserTaskWithoutListeners } from '../user-tasks/us
 export interface DirectTermination {
   /**
    * Whether the termination runs the `canceling` listeners of user tasks and the `cancel` listeners of called processes (spec 31
-   * §3). These elements and their enclosing scopes then stay in ELEMENT_TERMINATING until the listeners finish. If false, the job
-   * or incident of a running listener is closed. A banned instance never runs its own listeners.
+   * §3). If true, these elements and their enclosing scopes stay in ELEMENT_TERMINATING until the listeners finish. If false, a
+   * running listener is stopped by closing its job or incident. A banned instance never runs its own listeners.
    */
   readonly callsListeners: boolean;
   /** This is called after each inner element. If it returns true, the remaining elements are left for a later call. */

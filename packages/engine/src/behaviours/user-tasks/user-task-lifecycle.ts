@@ -42,7 +42,7 @@ export function canBeDenied(state: UserTask['state']): state is keyof typeof REQ
   return state in REQUESTED_CHANGES;
 }
 
-/** The record value of a task of the element instance. */
+/** Builds the record value of a user task that belongs to the given element instance. */
 export function userTaskValue(
   { processing, key, value }: Pick<ElementContext, 'processing' | 'key' | 'value'>,
   userTaskKey: Key,
@@ -95,8 +95,8 @@ export function cancelUserTaskWithoutListeners(context: ElementContext): void {
 
 function writeCanceling(processing: Processing, task: UserTask): void {
   rejectRequest(processing, task, 'did not take effect, because the task was canceled');
-  // A task that is still being created has not been assigned yet. Its assignee is cleared, so that this user cannot read the
-  // task.
+  // A task that is still being created names its future assignee, but has not been assigned yet. The assignee is cleared, so that
+  // this user does not get the right to read the canceled task.
   const value = task.state === 'CREATING' ? { ...task.value, assignee: '' } : task.value;
   processing.event('USER_TASK', 'CANCELING', value.userTaskKey, value);
 }

@@ -46,7 +46,10 @@ export const evaluateConditional = guarded<'CONDITIONAL_EVALUATION', Candidates>
   },
 });
 
-/** Selects the definitions to evaluate. If the command names none, the processes that the sender may not start are left out. */
+/**
+ * Selects the process definitions whose conditional start events are evaluated. If the command names no definition, these are all
+ * that have such an event and that the sender may start.
+ */
 function candidatesOf(
   processing: Processing,
   { processDefinitionKey, tenantId }: Evaluation,

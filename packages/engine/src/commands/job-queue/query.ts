@@ -33,7 +33,7 @@ export function queryJobs(state: EngineState, query: JobQueueValue, nowMs: numbe
 function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
   const job = state.jobs.get(query.reportedJobKey)?.value;
   if (job === undefined) {
-    // JOB COMPLETE also takes the key of a native user task, which has no secrets.
+    // The key may belong to a native user task, because JOB COMPLETE accepts such keys too. A user task has no secrets.
     const task = state.userTasks.native.get(query.reportedJobKey)?.value;
     if (task !== undefined) return { ...query, tenantId: task.tenantId };
     // The job is not in the state. It has certainly ended only if its key is one that this leader has already reached. A higher
@@ -66,8 +66,8 @@ function needsActivation(state: EngineState, poll: QueriedPoll, nowMs: number): 
 }
 
 /**
- * Returns the first job that a stream's activation would get. Unlike JOB_QUEUE QUERY, this does not count as a poll for job
- * policies.
+ * Returns the first job that an activation for this job stream would get. Job policies do not count this call as a worker's poll,
+ * as they do the command JOB_QUEUE QUERY.
  */
 export function nextJobFor(
   state: EngineState,

@@ -1,4 +1,7 @@
-/** Rejects a start that conflicts with another instance. A restart can request the reason as structured data (spec 30 §7.6). */
+/**
+ * Rejects the creation of a process instance that conflicts with another instance. If the creation is a restart, its sender can
+ * ask for the conflict to be reported as structured data (spec 30 §7.6).
+ */
 import { type Key, NO_KEY, type RestartInstruction, restartInstruction, VALUE_TYPES } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import type { Rejection } from '../../kernel/rejection.js';

@@ -1,6 +1,6 @@
 /**
- * The rule of a migration for each property that an element declares (spec 30 §8.6, ADR 135). A property of the executable model
- * that is missing here does not compile.
+ * Defines how a process instance migration treats each property of a BPMN element (spec 30 §8.6, ADR 135). If a property of the
+ * executable model has no rule in this file, the file does not compile.
  */
 import type {
   Binding,
@@ -18,7 +18,10 @@ import type {
 import type { KeptPropertyName } from '@grevy/protocol';
 import type { ExecutableElement } from '../../elements/element.js';
 
-/** One property as the model declares it. A model that lacks the property has no declaration, or one with an empty text. */
+/**
+ * One property of a BPMN element, as the model declares it. If the model does not set the property, there is either no
+ * declaration or a declaration with an empty `text`.
+ */
 export interface Declaration {
   readonly property: KeptPropertyName;
   /** Tells apart the headers, the inputs and other properties of which an element has several. */
@@ -75,8 +78,8 @@ const declaredByTask = declaredBy<NativeUserTaskDefinition>({
   ...USER_TASK_RULES,
   priority: expression('TASK_PRIORITY'),
   headers,
-  // Only the `creating` listeners are compared, because only they have already run. The listeners of later events are still to
-  // come.
+  // Only the `creating` listeners of the two versions are compared, because an open task has already run them. The other
+  // listeners have yet to run.
   listeners: ({ creating }) => listeners('creating', creating),
 });
 

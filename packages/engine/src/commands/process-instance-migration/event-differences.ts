@@ -34,8 +34,8 @@ export function eventDifferences(
     elementId: target.id,
     source: declaredByElement(source),
     target: declaredByElement(target),
-    // The subscription's stored message or signal name is compared with the target only if the model had a fixed name. For a
-    // computed name, the two expressions are compared instead.
+    // If the old model had a fixed message or signal name, the name that is stored in the subscription is compared with the
+    // target model. If the name was computed, the expressions of the two models are compared instead.
     stored: {
       ...(name !== undefined &&
         nameOf(source)?.kind === 'static' && { [nameProperty]: one(nameProperty, name) }),
@@ -47,9 +47,9 @@ export function eventDifferences(
         : undefined,
   });
   if (differences.some(({ property }) => property !== 'CORRELATION_KEY')) return differences;
-  // If only the correlation key differs, the element must be restarted instead of resubscribed. The new subscription would have
-  // the same message name as the old one, and an element cannot have two such subscriptions. The old one remains until the
-  // message's partition confirms that it is closed.
+  // If only the correlation key differs, the remedy is to restart the element, because it cannot resubscribe. The old
+  // subscription remains until the message's partition confirms that it is closed. The new one would have the same message name,
+  // and an element cannot have two subscriptions with one name.
   return differences.map((each) => ({
     ...each,
     remedy: restartOf(context),

@@ -1,7 +1,7 @@
 /**
- * Rejects a migration after which a job that a worker has activated would count against another job policy's `maxActive` limit
- * (spec 38 §4). The job could exceed that limit: this partition does not know whether the limit is already reached, and it cannot
- * take the job back from the worker.
+ * Rejects a migration that would move an activated job under the `maxActive` limit of another job policy (spec 38 §4). The job
+ * could exceed that limit. This partition does not know whether the limit is already reached, and it cannot take the job back
+ * from its worker.
  */
 import { jobPolicyName } from '@grevy/protocol';
 import type { ElementPlan } from './element-plan.js';

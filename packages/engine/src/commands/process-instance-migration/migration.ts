@@ -30,8 +30,8 @@ export interface Migration {
    */
   readonly replacedFormIds: ReadonlySet<string>;
   /**
-   * The ids of native user tasks in the target process. Their open tasks get the attributes that differ in the target process
-   * (spec 30 §8.8).
+   * The ids of native user tasks in the target process. The migration updates the open tasks of these elements with the
+   * attributes that the target process has changed (spec 30 §8.8).
    */
   readonly updatedTaskIds: ReadonlySet<string>;
   /**
@@ -110,8 +110,8 @@ export function isOpenScope({ state, interruptingElementId }: ElementInstance): 
 }
 
 /**
- * Returns the remedy RESTART if a modification could activate the element again, and NONE otherwise, as for a compensation
- * handler.
+ * Returns the migration remedy RESTART if a modification could activate the element again. Otherwise it returns NONE, for example
+ * for a compensation handler.
  */
 export function restartOf({ processing, element, key }: ElementContext): MigrationRemedy {
   const isHandler = processing.state.compensationSubscriptions.ofHandler(key) !== undefined;

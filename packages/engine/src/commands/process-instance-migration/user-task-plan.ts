@@ -16,7 +16,7 @@ import { isViolation, type MappedInstance, type Migration, type Violation } from
 export interface UserTaskPlan {
   /** The user task with the values that it will have after the migration. Its key is still the one from before the migration. */
   readonly task: UserTaskValue;
-  /** Whether a native task takes the place of a job. */
+  /** Whether the migration replaces the job of a job-based user task with a native user task. */
   readonly replacesJob: boolean;
   /** An update of the task's attributes that is started right after the migration. */
   readonly update?: {
@@ -69,8 +69,8 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   const { processing } = context;
   if (!replacesJob) {
     const { userTaskKey, creationTimestamp } = task;
-    // Version 2 of the MIGRATED event preserves a change of the task that is still waiting for a listener. It is used only if
-    // there is such a change, because followers of an older release can read only version 1.
+    // A change of the task may still be waiting for a listener. Only version 2 of the MIGRATED event preserves such a change. In
+    // all other cases version 1 is written, because followers of an older release cannot read version 2.
     const version = processing.state.userTasks.native.getOrThrow(userTaskKey).state === 'CREATED' ? 1 : 2;
     processing.event(
       'USER_TASK',

@@ -15,8 +15,9 @@ export function terminateBanned(processing: Processing, { key, value }: ElementI
   const { records } = processing.batch;
   const before = records.length;
   const process = contextOf(processing, ELEMENTS, key, value);
-  // The termination pauses when the batch is full, which is measured in records rather than in visited elements. An element that
-  // waits for a listener writes no record, so counting it could end each batch without any progress.
+  // The termination pauses when the batch is full. That is measured in written records, and not in visited elements. An element
+  // that waits for a listener writes no record. If such elements counted, they could fill every batch, and the termination would
+  // never advance.
   const isFull = () => records.length > before && isBatchFull(processing, records.length - before);
   if (terminateContents(process, { callsListeners: true, pausesAfterElement: isFull }))
     endTerminatingProcess(process);

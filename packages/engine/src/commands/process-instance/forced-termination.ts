@@ -10,8 +10,8 @@ import type { ElementInstance } from '../../state/element-instance.js';
 
 /**
  * Terminates a process instance without running listeners. If its elements do not fit into one batch, a PROCESS_INSTANCE_BATCH
- * command continues the work. During a rolling upgrade, older brokers could not read that command, so the client has to cancel
- * again for each further part.
+ * command continues the work. During a rolling upgrade that command is not written, because older brokers cannot read it. The
+ * client then has to repeat the cancellation until all elements are terminated.
  */
 export function forceTermination(processing: Processing, { key, value }: ElementInstance): void {
   const { state } = processing;

@@ -45,8 +45,8 @@ export function announcedState(state: EngineState, key: Key): Partial<ScaleValue
 }
 
 /**
- * Returns the next page of entities with keys between `afterKey` and `endKey`, ascending. The `lastKey` of the last page is
- * `endKey`.
+ * Returns the next page of entities to copy to a new partition. Their keys lie between `afterKey` and `endKey`, in ascending
+ * order. On the final page, `lastKey` equals `endKey`.
  */
 export function nextPage(
   { state, environment }: Processing,
@@ -130,8 +130,8 @@ function startEvents(state: EngineState): CopiedTable {
 }
 
 /**
- * Caches the sorted keys of the entities that are being copied to a new partition. The cache stays complete, because it covers
- * the keys below `endKey`, and new entities get higher keys. It may still list keys that have been deleted since.
+ * Caches the sorted keys of the entities that are being copied to a new partition. Entities that are created later cannot be
+ * missing from it: only keys below `endKey` are copied, and new keys are higher. It may still list deleted entities.
  */
 const KEYS_OF_PASS = new WeakMap<EngineState, { readonly endKey: Key; readonly keys: readonly Key[] }>();
 

@@ -19,8 +19,8 @@ export const triggerSignalBatch: CommandHandler<'SIGNAL'> = {
   },
 
   /**
-   * If triggering all subscriptions exceeds the batch size, which large variables can cause, this divides them among several
-   * further batches.
+   * Handles the case that the records for all subscriptions do not fit into one batch, as with a signal that has large variables.
+   * It then divides the subscriptions among several further batches.
    */
   onError(processing, { key, value }, error) {
     const subscriptions = stillWaiting(processing, value);

@@ -12,8 +12,8 @@ export interface Successor {
   /** Whether the edit has changed nearly all values that distinguish this list item, so that it counts as a different item. */
   readonly isReplaced?: boolean;
   /**
-   * Whether the match of the old and the new list item is uncertain. That is so if the item seems to have moved, but the item
-   * that is at its old index after the edit also shares one of its values.
+   * Whether it is uncertain that the old and the new list item are the same. That is so if the item seems to have moved, but the
+   * item that has taken its old index also shares a value with it.
    */
   readonly isUnclear?: boolean;
 }

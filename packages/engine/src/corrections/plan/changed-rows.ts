@@ -65,8 +65,8 @@ export function changedRows(
 }
 
 /**
- * Maps the index of each list item before the edits to its index afterwards, as far as the edited paths show that. An item is
- * left out if it was replaced with another object, or if the edits only reorder the items, because its identity is then unclear.
+ * Maps the old index of each list item to its index after the edits, using only the paths of the edits. An item is left out if
+ * its identity is unclear. That is so if it was replaced with another object, or if the edits only reorder the list.
  */
 function namedSuccessors(
   before: readonly Row[],

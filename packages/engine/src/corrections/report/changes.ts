@@ -50,8 +50,8 @@ function grouped(changes: readonly Change[]): readonly ReportedChange[] {
     const [first] = group;
     if (first === undefined) return [];
     const { element, value } = first.scope;
-    // The report lists the object fields that the change would remove, but only for the group's first process instance. The field
-    // names have to be masked later, and what is masked differs between instances.
+    // The report lists the object fields that the change would remove. It does so only for the first process instance of the
+    // group, because the field names are masked later, and each instance may need different masking.
     const ofInstance = group.filter(
       ({ scope }) => scope.value.processInstanceKey === value.processInstanceKey,
     );

@@ -129,12 +129,12 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
       allowsStraightThroughLoops: environment.allowsStraightThroughLoops === true,
     })[0];
   const read = readWith({ variables: clusterVariablesOf(state, tenantId) });
-  // If the file could be read, any rejection is about `deployment` bindings and is ignored. Those bindings always fail here,
-  // because the file is read without the rest of its deployment.
+  // If the file could be read, a rejection can only concern references with the binding `deployment`, and is ignored. Such
+  // references never resolve here, because the file is read without the other files of its deployment.
   if (read?.resource !== undefined) return read.resource;
   const problem = read?.rejection?.block.trim();
-  // To find the cause, the file is read again with the expressions that use cluster variables skipped. If that succeeds, the
-  // cause is a missing cluster variable.
+  // To find out why the file is invalid, it is read again without evaluating expressions that use cluster variables. If that
+  // succeeds, the cause is a missing cluster variable.
   throw readWith({})?.resource === undefined
     ? new ResourceViolation('rejected-model', `cannot be deployed: ${problem}`)
     : new ResourceViolation(

@@ -28,7 +28,7 @@ export interface IndexPart {
    * of the table's entities.
    */
   beginCheckpoint(): PartChanges;
-  /** Ends the checkpoint. If it has failed, all frozen changes count as dirty again. */
+  /** Ends the checkpoint. If it has failed, the changes that `beginCheckpoint` had set aside for it count as unsaved again. */
   endCheckpoint(succeeded: boolean): void;
   /** Drops unused entries from memory, like `StoredTable.evict`. */
   evict(epoch: number): Iterable<number>;

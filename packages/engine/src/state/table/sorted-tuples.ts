@@ -119,7 +119,7 @@ export class SortedTuples implements IndexPart {
     return this.#size === 0 ? NO_TUPLE : 0;
   }
 
-  /** The position after a position. */
+  /** Returns the position of the next tuple in sorted order. */
   next(position: TuplePosition): TuplePosition {
     const chunkIndex = Math.floor(position / CHUNK_SIZE);
     const index = position - chunkIndex * CHUNK_SIZE + 1;
@@ -177,7 +177,7 @@ export class SortedTuples implements IndexPart {
     if (this.#width > 3) data[offset + 3] = d;
   }
 
-  /** Writes the first tuple of a chunk into the directory. */
+  /** Copies the first tuple of a chunk into `#directory`, the array that lists the first tuple of every chunk. */
   #showFirst(chunkIndex: number, { data }: Chunk): void {
     this.#write(this.#directory, chunkIndex, data[0] ?? 0, data[1] ?? 0, data[2] ?? 0, data[3] ?? 0);
   }

@@ -1,7 +1,7 @@
 /**
- * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). Keys and positions cannot show that,
- * because every installation uses the same ones, and so does a server that Grevy 1.0.0 has restored. Timestamps are compared
- * instead.
+ * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). It compares timestamps, because keys and
+ * positions prove nothing: every installation generates the same ones. A server that Grevy 1.0.0 has restored from a backup also
+ * reuses its earlier keys and positions.
  */
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
@@ -22,8 +22,8 @@ import type { PartitionStatus, StatusStore, StoredStatus, Target } from './statu
 type Comparison = 'same' | 'unknown' | 'behind' | 'diverged';
 
 /**
- * What the partition's leader does next with the PostgreSQL tables. `undo` means that it must first remove changes from them that
- * a restore has rolled back.
+ * What the partition's leader does next with the PostgreSQL tables. `undo` means that the server was restored from a backup, so
+ * the leader must first remove the changes that the tables got after that backup.
  */
 export type Verdict = 'export' | 'wait' | 'undo';
 
@@ -40,7 +40,10 @@ export class Lineage {
    * after that, a restore of this server's data cannot be the cause.
    */
   #isConfirmed = false;
-  /** When the tables were first found to have diverged, and their `checked_at` at that time. */
+  /**
+   * Set when the PostgreSQL tables are first found to differ from this partition's history. It has the time of that finding, and
+   * the value of the column `checked_at` at that time.
+   */
   #divergence: { readonly sinceMs: number; readonly checkedAt: string } | undefined;
 
   constructor(
@@ -139,8 +142,8 @@ export class Lineage {
   #verdictOnDivergence({ checkedAt, silenceMs }: StoredStatus): Verdict {
     if (!this.#isConfirmed && silenceMs >= LEASE_MS) return 'undo';
     this.#divergence ??= { sinceMs: SYSTEM_RUNTIME.monotonicMs(), checkedAt };
-    // A leader that has been replaced without knowing it yet also sees diverged tables, because its successor writes to them. A
-    // leader therefore waits for a while before it reports a problem.
+    // This leader may have been replaced without knowing it yet. Its successor would then be writing to the PostgreSQL tables,
+    // which makes them look diverged. A leader therefore waits for a while before it reports the divergence as a problem.
     const mayBeDeposed =
       this.#isConfirmed && SYSTEM_RUNTIME.monotonicMs() - this.#divergence.sinceMs < LEASE_MS;
     if (mayBeDeposed || (!this.#isConfirmed && checkedAt === this.#divergence.checkedAt)) return 'wait';
@@ -162,8 +165,9 @@ export class Lineage {
   }
 
   /**
-   * Compares the start times of process instances in PostgreSQL with those in the local read model. It takes the newest instances
-   * that meet `condition`, and returns for each one that exists in both databases whether the times are equal.
+   * Compares the start times of process instances in PostgreSQL with those in the local read model. It checks the newest
+   * instances that meet the SQL `condition`. The result has one boolean for each instance that both databases have: whether the
+   * two times are equal.
    */
   async #agreements(
     connection: Connection,

@@ -83,8 +83,8 @@ export class MigrationTarget {
   }
 
   /**
-   * Returns the instance's state with `isRepeated` set on the tokens whose job the migration recreates, or whose user task it
-   * updates. Those elements will read their input variables again.
+   * Returns the instance's state with `isRepeated` set on some tokens, to say that their elements will read their input variables
+   * again. That applies if the migration recreates the element's job or updates its user task.
    */
   #beforeInputs(state: InstanceState): InstanceState {
     const { recreateJobElementIds = [], updateTaskElementIds = [] } = this.plan;

@@ -1,6 +1,6 @@
 /**
- * Saves the state that was reconstructed from the source's records between two reads. The final read, for which the source is
- * stopped, then needs only the newest records.
+ * Saves the state that an import has reconstructed from the source system's records, so that a later read can continue from it.
+ * The source system has to be stopped for the final read, which then needs to process only the newest records.
  */
 import { createHash } from 'node:crypto';
 import { type FileHandle, open, rm } from 'node:fs/promises';

@@ -9,7 +9,9 @@ import { type Derivation, nameOf, type SearchedElement } from './searched-elemen
 type ById = ReadonlyMap<string, readonly ElementInstance[]>;
 
 interface Past {
-  /** The element instances of the whole process instance. `own` has only those of this instance of the scope. */
+  /**
+   * The element instances of the whole process instance, by element id. `own` has only those inside the current scope instance.
+   */
   readonly all: ById;
   readonly own: ById;
   readonly isOnlyInstanceOfScope: boolean;
@@ -81,7 +83,8 @@ function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefine
       .get(source.id)
       ?.filter(({ state, type }) => state === 'COMPLETED' && type === source.elementType).length ?? 0;
   const completions = completionsIn(past.own);
-  // The flow was taken although its source never completed, so a modification or a migration put the token there.
+  // The sequence flow was taken although its source element never completed. Its token must therefore come from a modification or
+  // a migration.
   if (completionsIn(past.all) === 0) return past.isOnlyInstanceOfScope ? 1 : undefined;
   const chooses =
     (source.elementType === 'EXCLUSIVE_GATEWAY' || source.elementType === 'INCLUSIVE_GATEWAY') &&

@@ -50,8 +50,8 @@ export class SourceApi {
   }
 
   /**
-   * Yields the items of all pages. A search of several pages continues until a page is empty. The reported total cannot mark the
-   * end, because it shrinks when items that were already read stop matching the filter.
+   * Yields the items of all pages of a search. If there are several pages, it continues until a page is empty. It cannot stop at
+   * the reported total, because that total shrinks when an item that was already read stops matching the filter.
    */
   async *#pages<Item>(
     resource: string,

@@ -1,4 +1,7 @@
-/** Compares the shared data of a bundle with a server's. `check` shows the result, `apply` executes it, and `verify` expects it to be empty. */
+/**
+ * Plans the import of a bundle's shared data: identities, cluster variables and global listeners. The plan has what the server
+ * still lacks. `grevy import check` shows the plan, `apply` executes it, and `verify` expects it to be empty.
+ */
 import { ADMIN_ROLE_ID } from '@grevy/identity';
 import type { IdentityEntity, ValueOf } from '@grevy/protocol';
 import type { Bundle } from '../../bundle/bundle.js';

@@ -31,7 +31,7 @@ export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
     case 'AUTHORIZATION': {
       const { ownerId, ownerType, permissionTypes, resourceType, resourceId, resourcePropertyName } = value;
       const key = { tenantId: DEFAULT_TENANT_ID, entityKey: keyOrNull(value.authorizationKey) };
-      // The command that deletes an authorization has only its key.
+      // A command that deletes an authorization carries only the authorization's key, and no owner.
       if (ownerId === '') return key;
       const description = `${permissionTypes.join(', ')} on ${resourceType} ${resourceId || resourcePropertyName}`;
       return { ...key, assignee: ownerId, assigneeType: ownerType, description };

@@ -17,9 +17,9 @@ const TENANT_OF_RESOURCE = `
     UNION ALL SELECT key, tenantId FROM linkedResources) WHERE key = ?`;
 
 /**
- * Returns the process instance and the tenant under which a command is listed. If its target belongs to another tenant or does
- * not exist, that is the sender's tenant and no instance.
- * The other tenant thus does not learn the sender's name, and the sender does not learn which instance a key belongs to.
+ * Returns the process instance and the tenant under which the command log lists a command. If the command's target does not exist
+ * or belongs to another tenant, the command is listed under the sender's tenant, without an instance. This hides the sender's
+ * name from the other tenant, and the target's instance from the sender.
  */
 export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   const { authorizedTenants } = command;
@@ -30,8 +30,9 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   if (command.valueType === 'RESOURCE_DELETION') {
     const { resourceKey } = command.value;
     const owner = tenantBy(tables, TENANT_OF_RESOURCE, resourceKey);
-    // A copy of the command that another partition has distributed has the key of its distribution, and not that of the resource.
-    // Such a copy does not carry the sender's tenants, so the tenant check is skipped for it.
+    // The command may be a copy that another partition has distributed. A copy is recognized by its key, which is the key of the
+    // distribution instead of the resource's key. A copy does not carry the sender's tenants, so the tenant check is skipped for
+    // it.
     const isCopy = command.key > 0 && command.key !== resourceKey;
     const isOwn = isCopy || (owner !== null && authorizedTenants.includes(owner));
     return isOwn ? { instance: null, tenantId: owner, isKnown: owner !== null } : unknown;
@@ -42,7 +43,9 @@ export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   return authorizedTenants.includes(owner) ? { instance, tenantId: owner, isKnown: true } : unknown;
 }
 
-/** Whether a command names a part of a process instance whose tenant is not one of its sender's. */
+/**
+ * Whether a command refers to a process instance, or to a part of one, in a tenant to which the command's sender has no access.
+ */
 export function namesForeignTenant(tables: Tables, command: AnyRecord): boolean {
   const owner = tenantOfInstance(tables, instanceOf(tables, command));
   return owner !== null && !command.authorizedTenants.includes(owner);

@@ -1,5 +1,6 @@
 /**
- * Reads the expressions in a DMN file. An evaluation records labels and values, but not the variables that the values came from.
+ * Reads the expressions in a DMN file. They are needed to find the variables that a decision has read, because a recorded
+ * evaluation has only labels and values.
  */
 import { parseXml, type XmlElement } from '@grevy/xml';
 

@@ -1,4 +1,7 @@
-/** A decision requirements graph stays until it is deleted with its history, and nothing refers to it or to its decisions. */
+/**
+ * The retention rule for decision requirements graphs. A graph is removed only after it has been deleted together with its
+ * history, and no row refers to it or to its decisions any more.
+ */
 import { deletableResource, type TableRules } from '../../retention/table-rule.js';
 import type { DecisionRequirementsTables } from './row.js';
 

@@ -10,7 +10,7 @@ export interface DocumentReferenceTables {
  * can be deleted afterwards. It contains only digests, so that none of the holder's data is kept.
  */
 export interface DocumentReferenceRow {
-  /** The key of the process instance or the message. */
+  /** The key of the process instance or message that holds the reference to the document. */
   readonly holder: number;
   /** The digest of the document's id, or `UPLOADED_FOR_HOLDER`. */
   readonly document: string;
@@ -21,8 +21,9 @@ export interface DocumentReferenceRow {
   /** When a variable was last written with the reference; 0 for a message. */
   readonly writtenMs: number;
   /**
-   * When the reference ended, because its process instance or message was removed, or retention removed the old value that held
-   * it. It is null while the reference exists, and 0 from its end until the next cleanup records the time.
+   * When the reference to the document ended. It ends when its process instance or message is removed, or when retention removes
+   * the old variable value that held it. The field is null while the reference exists. It is 0 once the reference has ended,
+   * until the next cleanup fills in the time.
    */
   readonly releasedMs: number | null;
   readonly isErased: number;

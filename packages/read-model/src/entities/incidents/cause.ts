@@ -11,8 +11,8 @@ export function messageHash(message: string): number {
 }
 
 /**
- * The id of a cause, which is the same on every broker and in every version of the process.
- * @param description the process id, element id, number of the error type and cause, with spaces between them
+ * Returns the id of an incident cause. The id is the same on every broker and in every version of the process.
+ * @param description four values, separated by spaces: the process id, the element id, the error type's number and the cause
  */
 export function causeIdOf(description: string): string {
   return (messageHash(description) >>> 0).toString(16).padStart(8, '0');

@@ -21,9 +21,9 @@ export interface InstanceNoteRow {
   readonly definition: number;
   /** For a job timeout, the job's element instance. For a signal, the scope that has waited for it. */
   readonly elementInstance: number | null;
-  /** The key of the job or of the signal. */
+  /** The key of the job that has timed out, or of the signal that was received. */
   readonly subject: number | null;
-  /** The name of the worker or of the signal. */
+  /** For a job timeout, the name of the worker. For a signal, the name of the signal. */
   readonly name: string;
   /** A JSON list with the event that the signal has triggered, or with the elements that the modification has activated. */
   readonly elementIds: string;

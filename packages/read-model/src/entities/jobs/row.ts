@@ -34,8 +34,8 @@ export const JobPhase = { WAITING: 0, ACTIVATED: 1, BACKING_OFF: 2, BLOCKED: 3, 
 export const IS_OPEN_JOB = `phase < ${JobPhase.ENDED}`;
 
 /**
- * The condition of the partial index `runnableJobs`. Searches use `IS_OPEN_JOB`, which does not imply this condition, so SQLite
- * does not choose this index for them.
+ * The SQL condition of the partial index `runnableJobs`. SQLite uses a partial index only if a query implies its condition.
+ * Searches use the wider condition `IS_OPEN_JOB`, so they never use this index.
  */
 export const IS_RUNNABLE_JOB = `phase <= ${JobPhase.ACTIVATED}`;
 
@@ -43,8 +43,8 @@ const stateIn = (...states: readonly JobState[]) =>
   `state IN (${states.map((state) => JOB_STATES.indexOf(state)).join(', ')})`;
 
 /**
- * The condition of the partial index `retriedJobs`: the job has failed or timed out, and is being retried. Once its backoff is
- * over, only its error message still shows that. A job whose incident was resolved does not count.
+ * The SQL condition of the partial index `retriedJobs`: the job has failed or timed out, and is being retried. Once a worker has
+ * activated the job again, only its error message shows the earlier failure. A job whose incident was resolved does not count.
  * Changing this condition requires a new index.
  */
 export const IS_RETRIED_JOB = `(phase = ${JobPhase.BACKING_OFF} OR phase < ${JobPhase.BACKING_OFF} AND (

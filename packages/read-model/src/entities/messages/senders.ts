@@ -1,6 +1,6 @@
 /**
- * The sender of a message or a signal is stored as text, such as `USER:ada`. An id in `actors` would not work, because an older
- * release would consider that actor unused and reassign its id.
+ * Records who has sent a message or a signal. The sender is stored as text, such as `USER:ada`, instead of as an id in the table
+ * `actors`. An older release would not know about that reference, so it would consider the actor unused and reassign its id.
  */
 import type { Actor } from '@grevy/api';
 import type { AnyRecord } from '@grevy/protocol';

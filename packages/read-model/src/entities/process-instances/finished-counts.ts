@@ -48,7 +48,7 @@ export class FinishedCounts {
   }
 }
 
-/** Shifts a window of hourly counts that ends at `last` so that it ends at `hour`. Hours without a count get 0. */
+/** Shifts a list of hourly counts, so that it ends at the hour `hour` instead of the hour `last`. Hours without a count get 0. */
 export function countsUntil(hour: number, last: number, counts: readonly number[]): readonly number[] {
   if (hour === last && counts.length === FINISHED_HOURS) return counts;
   return Array.from({ length: FINISHED_HOURS }, (_, index) => counts[index + hour - last] ?? 0);

@@ -22,8 +22,9 @@ export interface InstanceRestartRow {
   readonly since: number;
   readonly hasFirstVariables: number;
   /**
-   * Old variable values of the original instance that the copied variables repeat, as a JSON list of `WrittenValue`. Masking
-   * needs them to recognize the repetitions (see `queries/restarts/repeated-values.ts`).
+   * A restart copies variables from the original instance, and those may repeat older variable values of that instance. This
+   * field lists such older values, as a JSON list of `WrittenValue`. Masking needs them to recognize the repetitions (see
+   * `queries/restarts/repeated-values.ts`).
    */
   readonly writtenValues: string;
   /**

@@ -15,8 +15,8 @@ export class CurrentBlock {
   /** The number of variables that this database connection has added to the current block of the value index. */
   #variables = 0;
   /**
-   * Measures how long the read model has lagged behind the log. It goes up for each variable that is written during a lag, and
-   * down for each one written without a lag, so that occasional short lags do not add up.
+   * Measures how long the read model has lagged behind the log, counted in variables. Each variable that is written during a lag
+   * adds to it, and each other variable subtracts from it. Occasional short lags therefore do not add up.
    */
   #lateVariables = 0;
   #isBehind = false;

@@ -17,8 +17,8 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
     largeFormerValues: HISTORY,
     removedCallers: HISTORY,
     trimmedInstances: HISTORY,
-    // These two tables hold parts of variable values. Their older rows are copied only for variables that the current file lacks,
-    // so they must be merged before `variables` itself is.
+    // These two tables hold parts of variable values. Their rows are copied from the older database file only for variables that
+    // the current file lacks. They must therefore be merged before the table `variables`, whose merge adds those variables.
     largeValues: { kind: 'history', only: 'o.key NOT IN (SELECT key FROM main.variables)' },
     listItems: { kind: 'history', only: 'o.variable NOT IN (SELECT key FROM main.variables)' },
     variables: { kind: 'history', references: { name: 'names' } },
@@ -37,8 +37,8 @@ async function restoreVariables(restoration: Restoration): Promise<void> {
 }
 
 /**
- * Deletes the variables of which the older read model file, from which history is being restored, has a more recent value. This
- * can happen if their instance ended during a gap in the history.
+ * Deletes variables from the current database file if the older file, which is being merged into it, has a more recent value for
+ * them. This can happen if their instance ended during a gap in the current file's history.
  */
 function removeOutdatedVariables(database: Database): void {
   database.exec(`

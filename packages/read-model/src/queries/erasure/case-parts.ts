@@ -1,4 +1,7 @@
-/** Finds the process instances and the messages that make up a case (ADR 125). All keys are in their stored form. */
+/**
+ * Finds the process instances and the messages of a case, which is a root instance with its called instances (ADR 125). All keys
+ * are numbers, as the database stores them.
+ */
 import type { Key } from '@grevy/protocol';
 import type { MessageRow } from '../../entities/messages/row.js';
 import { IS_READ, isReadFrom } from '../../storage/long-search.js';

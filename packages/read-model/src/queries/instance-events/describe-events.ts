@@ -1,4 +1,7 @@
-/** Puts the facts, the place and the variables of each event of a page together. */
+/**
+ * Builds the entries for one page of a process instance's history. Each entry says what happened, where in the process, and with
+ * which variables.
+ */
 import type { InstanceEvent } from '@grevy/api';
 import type { Database } from '../../storage/sqlite.js';
 import { actorOf } from '../actor.js';
@@ -80,8 +83,8 @@ export function describeEvents(
 }
 
 /**
- * Finds the name of a signal in history that was written before release 1.6. There, the name is recorded only as the writer of
- * the variables that the signal has set.
+ * Finds the name of a signal in history that was written before release 1.6. Such history has the signal's name only as the
+ * author of the variables that the signal has set.
  */
 function olderSignalName(writes: readonly Write[]): string | null {
   return (

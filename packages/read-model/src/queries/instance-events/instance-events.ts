@@ -40,7 +40,10 @@ export interface InstanceEventsQuery {
 
 export interface FoundEvents extends InstanceEvents {
   readonly items: readonly FoundEvent[];
-  /** The query with which the other shards find their missed messages. It contains correlation keys, so masking removes it. */
+  /**
+   * The query that asks the other shards for messages that this instance has missed. It contains correlation keys, so it is
+   * removed when the result is masked for the caller.
+   */
   readonly awaited?: MissedMessagesQuery | undefined;
 }
 

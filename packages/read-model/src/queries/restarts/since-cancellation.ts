@@ -1,4 +1,7 @@
-/** Finds the instances, messages and versions that have come since the source of a restart stopped (ADR 320). */
+/**
+ * Before a stopped process instance is restarted, this finds what is new since it stopped: instances with its business id,
+ * messages that it waited for, and versions of its process (ADR 320).
+ */
 import type { AwaitedMessage, SinceCancellation } from '@grevy/api';
 import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
@@ -21,8 +24,9 @@ export interface SinceCancellationQuery {
 const PROCESS = '(SELECT id FROM processes WHERE processId = ?1 AND tenantId = ?2)';
 
 /**
- * Selects the first root instance that has the same business id as the instance to restart, and that started after that instance
- * stopped. If both are on one partition, their log positions are compared too, which is more exact than milliseconds.
+ * Finds an instance that has reused the business id of the instance that is to be restarted. It selects the first root instance
+ * with that id that started after the original had stopped. If both are on one partition, their log positions are compared too,
+ * because times are only exact to the millisecond.
  */
 const SAME_BUSINESS_ID = `
   SELECT key FROM processInstances i INDEXED BY instancesByBusinessId

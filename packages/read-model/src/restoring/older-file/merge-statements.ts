@@ -12,7 +12,10 @@ export function currentId(numberedTable: string, column: string): string {
   return `(SELECT id FROM ${numberedTable}Ids WHERE olderId = o.${column})`;
 }
 
-/** Ends the rows that are open in the older file and missing from the current file, by applying the SQL assignments `changes`. */
+/**
+ * Marks rows of the older database file as ended, if they are still open there but are missing from the current file.
+ * @param changes the SQL assignments that end a row
+ */
 export function endOlderRows(older: Database, table: string, isOpen: string, changes: string): void {
   older.exec(
     `UPDATE ${table} SET ${changes} WHERE ${isOpen} AND key NOT IN (SELECT key FROM newer.${table})`,

@@ -69,8 +69,8 @@ async function correct(given: ToolArguments, call: Call): Promise<object | undef
 }
 
 /**
- * Returns an open incident of the element instance whose incident was just resolved, as a list of at most one. Returns undefined
- * if the caller may not read the resolved incident.
+ * Checks whether the element instance has a new open incident after its incident was resolved. Returns a list with at most one
+ * such incident, or undefined if the caller may not read the resolved incident.
  */
 async function successorsOf(incidentKey: string, call: Call): Promise<readonly Incident[] | undefined> {
   const resolved = await (

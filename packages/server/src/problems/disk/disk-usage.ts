@@ -60,8 +60,8 @@ async function numbersIn(directory: string): Promise<readonly string[]> {
 }
 
 /**
- * Returns the disk space of the paths, whose files may be sparse or removed meanwhile. Files are read one at a time, so that the
- * log never waits for the thread pool.
+ * Returns the disk space that the paths occupy. It allows for sparse files, and for files that are removed during the call. Files
+ * are checked one at a time, so that this does not fill Node's thread pool, which the log's writes need too.
  */
 async function bytesIn(...paths: readonly string[]): Promise<number> {
   let bytes = 0;

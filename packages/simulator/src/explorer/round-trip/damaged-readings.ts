@@ -171,8 +171,9 @@ function keyOfShared(entry: ImportEntry): readonly Key[] {
 }
 
 /**
- * Yields each case in which an instance that the bundle claims to have exactly later uses a resource or message that the bundle
- * lacks. Uses after a modification, a migration, a deployment or a deletion are ignored, because the import cannot foresee them.
+ * Finds instances that need a resource or message which the import bundle lacks, although the bundle claims to have these
+ * instances exactly. It yields each such use in the `later` records. Uses after a modification, a migration, a deployment or a
+ * deletion are ignored, because the import cannot foresee them.
  */
 function* usesOf(
   lostKeys: ReadonlySet<unknown>,

@@ -75,8 +75,9 @@ class Shrinking {
   }
 
   /**
-   * Tries each simpler variant of the scenario in turn. When a variant is kept, the list of variants is recomputed, and the
-   * search goes on at the same index. The earlier variants were not kept before, and would mostly not be kept now either.
+   * Tries each simpler variant of a failing scenario in turn. A variant that still fails replaces the scenario, and the list of
+   * variants is recomputed. The search then continues at the same index, because the earlier variants would probably be discarded
+   * again.
    */
   async #attemptEach<Variant>(
     variantsOf: () => Iterable<Variant>,

@@ -1,6 +1,6 @@
 /**
- * Generates the last steps of a scenario, in which a new user with one ready role sends some operations once for each optional
- * field.
+ * Generates the last steps of a scenario, which test a predefined ("ready") role. A new user with that role calls some API
+ * operations. Each operation is called once for each of its optional fields.
  */
 import { READY_ROLE_IDS, TASK_LIST_ROLES } from '@grevy/identity';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
@@ -86,8 +86,8 @@ function optionalFieldsOf(schema: JsonSchema): readonly string[] {
 }
 
 /**
- * Returns the request's fields with all optional ones removed, except for `tried`. If `tried` has no value yet, it is set to
- * null, which stands for a random value that is filled in later.
+ * Returns the fields of a request without its optional fields. Only the optional field that `tried` names is kept. If that field
+ * has no value yet, it is set to null, and a random value is filled in later.
  */
 function withOnly(tried: string | undefined, schemas: readonly JsonSchema[], intended: Fields): Fields {
   const fields = { ...intended };

@@ -1,9 +1,15 @@
-/** What a replay has to know about its source besides the events of the instance. */
+/**
+ * Collects general facts about the recorded log that a replay reads, such as which kinds of records it includes. The replay needs
+ * them in addition to the events of the replayed instance.
+ */
 import { EMPTY_DOCUMENT, type AnyRecord, type ValueType } from '@grevy/protocol';
 
 const DAY_MS = 24 * 60 * 60_000;
 
-/** A record within this time of its partition's last record may belong to a step that was exported only in part. */
+/**
+ * A record may belong to an incompletely exported processing step if it was written within this time before the partition's last
+ * record.
+ */
 const LAST_STEP_MS = 5_000;
 
 export class SourceFacts {

@@ -53,8 +53,9 @@ function stuckJoins({ tokens }: Marking): readonly StuckJoin[] {
 }
 
 /**
- * Returns the forks that the token has passed and whose branches have not been joined yet. If a loop leads back to such a fork,
- * the new tokens belong to the next iteration, and do not count for a join in the current one.
+ * Returns the forks that the token has passed and whose branches have not been joined yet. A loop may lead back to such a fork.
+ * The tokens that the fork then creates belong to the loop's next iteration, so they cannot satisfy a join in the current
+ * iteration.
  */
 function openForksOf(token: TokenNode): readonly TokenNode[] {
   return [...closure(token.earlier, 'earlier')].filter((node) => {

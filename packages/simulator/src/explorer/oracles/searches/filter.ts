@@ -30,7 +30,10 @@ export function fieldOf(item: Item, field: string): Json {
   throw new Violation(`searches: the oracle has no rule for the field ${field}`, JSON.stringify(item));
 }
 
-/** Returns a condition whose operand is a list of conditions, each of which the item's list `field` has to meet. */
+/**
+ * Returns the test for a filter field whose value is a list of comparisons. An item passes if its own list `field` meets every
+ * comparison.
+ */
 export function meetsEach(field: string): Condition {
   return (item, operand) => listIn(operand).every((each) => meets(fieldOf(item, field), each));
 }

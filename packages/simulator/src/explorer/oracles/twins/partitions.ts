@@ -26,9 +26,9 @@ export function hadChoice(outcome: Outcome): boolean {
       return value.jobs.length >= value.maxJobsToActivate || isLimited(outcome, value.type);
     if (valueType === 'RESOURCE_DELETION') return rejectionType === 'INVALID_STATE';
     if (valueType === 'PROCESS_INSTANCE_MODIFICATION') return missesElementOfOtherPartition(outcome, record);
-    // A signal that is rejected for lack of this permission depends on the partitioning, because only the partition on which an
-    // instance waits for the signal rejects it (spec 32 §4.1). Signal start events cause no such difference, because every
-    // partition has them.
+    // A signal can be rejected because its sender may not update a waiting instance. Only that instance's partition rejects it
+    // (spec 32 §4.1), so the outcome depends on the number of partitions. Signal start events cause no such difference, because
+    // every partition has them.
     if (valueType === 'SIGNAL')
       return rejectionType === 'FORBIDDEN' && rejectionReason.includes("'UPDATE_PROCESS_INSTANCE'");
     if (valueType !== 'MESSAGE_SUBSCRIPTION' || intent !== 'CORRELATING') return false;
@@ -38,7 +38,7 @@ export function hadChoice(outcome: Outcome): boolean {
   });
 }
 
-/** Whether a modification was rejected for an element instance that exists, but on another partition. */
+/** Whether a modification was rejected because it terminates an element instance that lives on another partition. */
 function missesElementOfOtherPartition(
   { product }: Outcome,
   { partitionId, rejectionReason, value }: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>,
@@ -99,8 +99,9 @@ function startsAtEventSubProcess(
 }
 
 /**
- * Whether a buffered message was correlated so quickly that it interrupted a token between two wait states. That happens only if
- * the message is on the instance's own partition. From another partition it would have arrived after the token had moved on.
+ * Whether a buffered message was correlated so quickly that it interrupted a token between two wait states. That can happen only
+ * if the message and the instance are on the same partition. A message from another partition arrives after the token has reached
+ * its next wait state.
  */
 function stopsMovingToken({ records }: Outcome, correlating: AnyRecord): boolean {
   const batch = records.filter(
