@@ -41,7 +41,7 @@ export interface BrokerOptions {
    * changed.
    */
   readonly clusterId?: string | undefined;
-  /** See `ClusterTopology`. */
+  /** A random ID that identifies a broker outside a cluster while it runs. See `ClusterTopology`. */
   readonly singleBrokerId?: string | undefined;
   /** Whether partitions run on worker threads. By default they do if there is more than one partition. */
   readonly threads?: boolean;
@@ -172,7 +172,7 @@ export class Broker {
     );
   }
 
-  /** See `ProgressMonitor.stalls`. */
+  /** One sentence for each piece of work that has made no progress for longer than a failover takes. */
   get stalls(): readonly string[] {
     return this.#progress?.stalls ?? [];
   }

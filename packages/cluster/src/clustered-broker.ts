@@ -29,7 +29,10 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
   readonly broker: JoiningBroker;
   /** A unique ID for this start of the broker, made of letters and digits. */
   readonly member: string;
-  /** See `MembershipOptions.hasAlerts`. */
+  /**
+   * Whether NATS sends an alert when a connection in the cluster opens or closes. Without such alerts, the failure detector has
+   * to probe continuously.
+   */
   readonly hasAlerts: boolean;
   /** The threads for replicas. If this is undefined, replicas run on the broker's thread. */
   readonly threads?: ReplicaThreads | undefined;

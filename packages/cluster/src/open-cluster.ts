@@ -55,7 +55,10 @@ export type Cluster = ClusterStreams &
 export interface ClusterBootstrap {
   /** Makes a broker without data wait until the cluster is bootstrapped. */
   untilBootstrapped(): Promise<void>;
-  /** Deletes the streams of an interrupted import. A broker that brings data calls this before each attempt to copy that data. */
+  /**
+   * Deletes the NATS streams that an interrupted import has left. A broker that brings existing data into a new cluster calls
+   * this before each attempt to copy that data.
+   */
   deletePartialImport(): Promise<void>;
 }
 

@@ -1,4 +1,7 @@
-/** A rolling upgrade goes from one minor version to the next. This finds the brokers that are older than that (ADR 107). */
+/**
+ * Finds the running brokers that are too old for a rolling upgrade to this version. Such an upgrade may start only from the
+ * previous minor version (ADR 107).
+ */
 import type { BrokerLogger } from '@grevy/broker';
 import { FEATURE_LEVELS, PREVIOUS_RELEASE, type Runtime } from '@grevy/protocol';
 import type { ClusterChannel } from './cluster-channel.js';

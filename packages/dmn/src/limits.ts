@@ -9,7 +9,10 @@ export const MAX_REQUIREMENT_DEPTH = 200;
 /** Decisions and invoked business knowledge models that one evaluation may record. */
 export const MAX_EVALUATED_DECISIONS = 100_000;
 
-/** The cost that each value in the audit adds to the evaluation's budget, on top of the cost of the value itself. */
+/**
+ * An evaluation records the values of inputs and outputs for auditing. This is what each recorded value costs in the evaluation's
+ * budget, on top of the cost of the value itself.
+ */
 export const AUDITED_VALUE = { steps: 8, bytes: 256 } as const;
 
 /** The steps charged for turning a business knowledge model into a function, or for binding a context entry. */

@@ -71,8 +71,8 @@ export class OpenedForm implements FormState {
   }
 
   /**
-   * Returns the value of a visible field that the user has not touched. That is normally its initial value. If the field's
-   * options are computed from other fields, and the user's input has removed the selected option, the selection is dropped. An
+   * Returns the value of a visible field that the user has not touched, which is normally its initial value. A field's options
+   * may be computed from other fields. If the user's input there has removed the selected option, the selection is dropped. An
    * initial value that was never among the options is kept.
    */
   untouchedValue(old: FieldInstance, instance: FieldInstance, shown = old.shown): FeelValue {
@@ -97,8 +97,8 @@ export class OpenedForm implements FormState {
   }
 
   #canChange(instance: FieldInstance): boolean {
-    // For a field with a nested path such as `a.b`, expressions also see a change when the field is hidden or shown, because a
-    // hidden field is left out of the object `a`.
+    // A field with a nested path such as `a.b` is left out of the object `a` while it is hidden. Hiding or showing the field
+    // therefore also changes what expressions read.
     const isPart = instance.scope.list === undefined && instance.binding.path.length > 1;
     if (isPart && this.#canAnyChange(this.#filter(instance).inputs)) return true;
     if (instance.field.type === 'expression') return this.#canAnyChange(this.#compute(instance).inputs);

@@ -73,8 +73,8 @@ export class StepWaits {
   }
 
   /**
-   * Frees a slot at the limit by aborting the oldest wait of the caller with the most waits. Below the limit, one caller may use
-   * all slots.
+   * Makes room for a new waiting request when the gateway has reached its limit of such requests. It aborts the oldest request of
+   * the caller that has the most. Below the limit, a single caller may have any number.
    * @throws GrpcError (RESOURCE_EXHAUSTED) if the new caller already has its fair share
    */
   #evictFor(newcomer: string): void {

@@ -1,8 +1,7 @@
 /**
- * Replaces the writer of a local log.
- *
- * Invariant: no write runs while a new leader's cursor is compared with the end of the log, and that leader's initial entry is
- * the next write.
+ * Hands the right to write a log on the local disk to a new leader.
+ * Invariant: no write runs while the new leader's cursor is compared with the end of the log, and the next write after that is
+ * this leader's initial entry.
  */
 import { GroupCommitWriter, type GroupCommitOptions, type PendingAppend } from './group-commit-writer.js';
 import { ioError, LogError } from './log-error.js';

@@ -41,7 +41,7 @@ export const MIN_COMMANDS_TO_GATHER = 16;
  */
 export const GATHERING_MS_PER_COMMAND = 0.1;
 
-/** The longest time for which a bus delays commands in order to batch them. */
+/** The longest time for which the message bus delays commands in order to batch them. */
 export const MAX_GATHERING_MS = 25;
 
 /** The maximum number of entries in a packet of the message bus. The packet's count field has 16 bits. */

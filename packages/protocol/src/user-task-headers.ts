@@ -44,8 +44,8 @@ export function listenerHeadersOf(
   const given = [...reserved, ...actors]
     .filter(([, text]) => text !== '')
     .map(([name, text]): DocumentEntry => [name, jsonString(text)]);
-  // Task listeners trust the headers that say who has acted. A model must not be able to forge them, so its own headers with
-  // these names are dropped, even if there is no actor.
+  // Task listeners trust the headers that name the acting user. A BPMN model must not be able to forge these headers, so task
+  // headers with these names are dropped, even if there is no acting user.
   const ofModel = documentEntries(task.customHeaders).filter(([name]) => !ACTOR_NAMES.includes(name));
   return documentFromEntries([...ofModel, ...given]);
 }

@@ -3,7 +3,7 @@ import type { SearchRequest } from '@grevy/api';
 import { compared, inMemoryFilter, type Json, type Page, type Row } from '@grevy/read-model';
 import { badRequest } from './problem.js';
 
-/** The digits of the largest key. */
+/** The number of digits of the largest possible key. */
 export const KEY_LENGTH = 19;
 
 /** Returns one page of the rows. `key` names the field that identifies a row. Without a sort order, the rows keep their order. */

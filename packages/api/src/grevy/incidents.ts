@@ -1,4 +1,4 @@
-/** Incidents by cause and by hour. */
+/** The API types for incident statistics, grouped by cause and by hour. */
 import { object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { date, flag, int64, integer, key, text } from '../schema/scalars.js';

@@ -20,8 +20,8 @@ export class Guards {
   constructor(private readonly budget: Budget) {}
 
   /**
-   * Returns the condition results that are known at a point of a sequence flow. At its entry, the conditions that were evaluated
-   * earlier are false. At its exit, its own condition is true.
+   * Returns what is known about a gateway's conditions at a point on one of its outgoing sequence flows. At the flow's entry, the
+   * conditions of the flows that take precedence are known to be false. At its exit, its own condition is known to be true.
    */
   at({ element, stage }: Point): readonly Guard[] {
     if (element.elementType !== 'SEQUENCE_FLOW' || !('defaultFlow' in element.source)) return [];

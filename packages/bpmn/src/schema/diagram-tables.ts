@@ -1,7 +1,7 @@
 /**
- * Diagram interchange of BPMN 2.0 (ISO/IEC 19510, clause 12; Diagram Definition 1.0): it has no meaning for
- * execution, but a file with a wrong diagram is refused.
- * Notation: @grevy/xml, schema/schema.ts.
+ * The XML schema of BPMN 2.0 Diagram Interchange (ISO/IEC 19510, clause 12; Diagram Definition 1.0). Diagrams do not affect
+ * execution, but a file with an invalid diagram is rejected. `schema/schema.ts` in `@grevy/xml` explains the notation of these
+ * tables.
  */
 import type { NamespaceTable } from '@grevy/xml';
 

@@ -1,9 +1,8 @@
 /**
- * Decides which command of the log is processed next (ADR 266).
- *
- * Invariants:
- *  1. Commands leave the main queue in log order: they are processed, or postponed.
- *  2. Only the element commands of large chains are postponed, and those of one chain keep their order.
+ * Decides which command of the log is processed next (ADR 266). A chain is all the commands that follow from one external
+ * command. Invariants:
+ * 1. Commands leave the main queue in log order, and are then either processed or postponed.
+ * 2. Only commands on BPMN elements are postponed, and only in large chains. Those of one chain keep their order.
  */
 import { type Chain, type Engine, isElementCommand, type LoopBudget } from '@grevy/engine';
 import { invariant, type AnyRecord } from '@grevy/protocol';
@@ -63,7 +62,7 @@ export class CommandScheduler {
     }
   }
 
-  /** The main queue, whose commands are processed before a new command. */
+  /** The main queue, which has the logged commands that have not been postponed. They are processed before any new command. */
   get queued(): Pick<Fifo<LoggedCommand>, 'length' | 'first' | 'last'> {
     return this.#queue;
   }
@@ -105,8 +104,8 @@ export class CommandScheduler {
 
   push(command: LoggedCommand): void {
     const { last } = this.#queue;
-    // The order is asserted only after a command that this leader has written. A replayed command has its position from the log's
-    // files, so a wrong order there would not be a programming error.
+    // The order is asserted only if this leader has written the previous command. Other commands get their positions from the
+    // log's files, so a wrong order would mean bad data, and not a programming error.
     if (last?.loggedMs !== undefined)
       invariant(command.record.position > last.record.position, 'Commands must be queued in log order');
     this.#queue.push(command);
@@ -132,12 +131,15 @@ export class CommandScheduler {
     return command;
   }
 
-  /** Accounts for the cost of the command that `next` has returned. @param turnMs the time since the turn began */
+  /**
+   * Records how much work the command from the last call of `next` took, which decides whose turn is next.
+   * @param turnMs how long the partition has been processing without yielding to the event loop
+   */
   processed(chain: Chain, steps: number, turnMs: number, monotonicMs: number): void {
     this.#leadSteps = this.#isPostponedRunning ? steps * STEPS_PER_POSTPONED_STEP : this.#leadSteps - steps;
-    // If a large chain of commands has used up the time of a processing turn, postponed commands pause briefly. This keeps
-    // clients responsive: a request needs several rounds of the event loop, and each round would otherwise be delayed by a full
-    // turn.
+    // If a large chain of commands has kept the partition busy for longer than `TURN_MS`, the postponed commands pause briefly.
+    // This keeps the broker responsive. A client's request needs several rounds of the event loop, and without the pause each
+    // round would be delayed by `TURN_MS`.
     if (chain.isLarge && turnMs > TURN_MS)
       this.#restsUntilMs = monotonicMs + Math.min(turnMs * POSTPONED_REST_SHARE, MAX_POSTPONED_REST_MS);
   }

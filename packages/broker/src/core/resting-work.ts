@@ -43,7 +43,10 @@ export class RestingWork {
     return this.#changedInstances.size > 0;
   }
 
-  /** Returns the milliseconds until skipped work that is not blocked gets its next attempt, or Infinity if there is none. */
+  /**
+   * Returns the milliseconds until the next retry of due work, such as a timer, whose last command had no effect. Blocked work is
+   * not retried by time. Returns Infinity if no retry is planned.
+   */
   restMs(at: Moment): number {
     return this.#retry?.pause.restMs(at) ?? Infinity;
   }

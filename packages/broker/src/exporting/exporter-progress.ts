@@ -39,7 +39,7 @@ export class ExporterProgress {
     return this.#exportedPosition;
   }
 
-  /** See `StoredPosition.unresolvedRecords`. */
+  /** The number of records that the export target has refused, and that an operator has neither retried nor discarded. */
   get unresolvedRecords(): number {
     return this.#unresolvedRecords;
   }
@@ -50,8 +50,8 @@ export class ExporterProgress {
    */
   countUnresolved(change: number): void {
     this.#unresolvedRecords = Math.max(0, this.#unresolvedRecords + change);
-    // The store saves the count together with the position, but only if the position is a different object than before. Passing a
-    // copy makes it save the new count.
+    // The position store saves the count of refused records together with the position, but only if the position object has
+    // changed. Passing a copy of that object makes it save the new count.
     this.#count({ ...this.#effective });
   }
 
@@ -69,7 +69,10 @@ export class ExporterProgress {
     if (!this.#holds) this.#count(this.#acknowledged);
   }
 
-  /** During a soft pause, acknowledgements do not take effect. The latest one takes effect when the pause ends. */
+  /**
+   * Begins or ends a soft pause. During such a pause, the exporter still gets records, but its acknowledgements do not advance
+   * its stored position. The latest acknowledgement takes effect when the pause ends.
+   */
   hold(holds: boolean): void {
     this.#holds = holds;
     if (!holds) this.#count(this.#acknowledged);

@@ -1,6 +1,6 @@
 /** The limit of commands in flight, which an algorithm adjusts to the observed latencies (spec 15 §7). */
 
-/** One command, or a window of them, that has been processed. */
+/** The latency measurement of one processed command, or of a group of consecutive commands. */
 export interface LatencySample {
   /** The time from accepting the command until the log has confirmed it as written. */
   readonly latencyMs: number;

@@ -23,7 +23,8 @@ class Period {
   #startMs = -Infinity;
   #lastMs = -Infinity;
   /**
-   * The longest pause that does not end the period. It grows while shedding or rejections continue, and shrinks with each pause.
+   * The longest pause in load shedding that does not end this period. It grows while the shedding continues, and shrinks with
+   * each pause.
    */
   #toleratedPauseMs = 0;
 

@@ -51,8 +51,8 @@ export function waitingTimeMs(deadlineMs: number): number {
 }
 
 /**
- * Returns the client's deadline, in ms, for a call that the gateway may keep waiting for `waitingTimeMs(deadlineMs)`. It adds
- * time for connecting to `deadlineMs`, so that the response still arrives in time on a slow machine.
+ * Returns the client's deadline, in ms, for a call that waits at the gateway, such as a long poll. This is `deadlineMs` plus some
+ * time for connecting, so that the response still arrives in time on a slow machine.
  */
 export function waitingDeadlineMs(deadlineMs: number): number {
   const CONNECTING_MS = 2_000;

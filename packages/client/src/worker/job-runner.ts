@@ -27,7 +27,7 @@ interface HeldJob {
   readonly job: ActivatedJob;
   /** The monotonic time of the activation or the last renewal. */
   leaseStartMs: number;
-  /** Whether the periodic renewal has begun. */
+  /** Whether the periodic renewal of the job's lease has begun. */
   isRenewed?: true;
   /** Aborted when the job has ended, whatever its outcome. */
   readonly done: LazyAbort;
@@ -90,8 +90,8 @@ export class JobRunner {
         continue;
       }
       this.#waiting.push(held);
-      // Renew the lease only if less than half of it has passed. The first renewal is sent half a lease from now. For an older
-      // job, the lease would have expired by then, and another worker might have the job.
+      // A job's lease is first renewed half a lease duration from now. If the job has already used up half of its lease, that
+      // renewal would come too late, and another worker might have the job by then. Such a job's lease is therefore not renewed.
       if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();

@@ -129,8 +129,9 @@ export class Admission {
     const { known, settings } = this.options;
     const stored = this.#stored;
     if (stored !== undefined && (hasChanged(stored) || hasChanged(known.current))) {
-      // If the broker's own configuration says that it was removed from the cluster, that configuration is replaced even if its
-      // version is higher. The cluster may since have been restored from a backup, which lowers its version.
+      // The broker's local configuration may say that it was removed from the cluster. In that case the cluster's configuration
+      // replaces the local one, even if the local one has a higher version. The cluster may since have been restored from a
+      // backup, which lowers the version of its configuration.
       const isMember = brokerOf(known.current, settings.nodeId) !== undefined;
       await (isMember ? known.follow(stored) : known.replace(stored));
     } else if (this.#createdWith !== undefined && !hasSameDimensions(this.#createdWith, settings)) {
@@ -139,8 +140,8 @@ export class Admission {
   }
 
   /**
-   * Reads the bootstrap record and the stored configuration together. On its own, the bootstrap record could be mistaken for the
-   * configuration of a cluster that has since changed.
+   * Reads both the settings with which the cluster was created and its stored configuration. The former alone would mislead,
+   * because the cluster may have been reconfigured since.
    */
   #readCluster(): Promise<void> {
     const { connection, settings } = this.options;

@@ -33,8 +33,8 @@ export async function untilConfigurationIsCurrent(options: UntilCurrentOptions):
       configuration.heardOf(heardVersion);
       if (heardVersion > configuration.current.version) throw error;
       if (heardVersion === 0) {
-        // If JetStream itself works, stop waiting after `CONFIGURATION_WAIT_MS`. In a large cluster, the configuration's stream
-        // may have lost its majority while most partitions still have theirs and could run.
+        // If JetStream itself works, stop waiting after `CONFIGURATION_WAIT_MS`. In a large cluster, the stream that stores the
+        // configuration may have lost its majority of replicas. Most partitions may still have their majorities, and could run.
         await pingJetStream();
         jetStreamSinceMs ??= runtime.monotonicMs();
         if (runtime.monotonicMs() - jetStreamSinceMs < CONFIGURATION_WAIT_MS) throw error;

@@ -1,7 +1,7 @@
 /**
- * Syncs the newest block file of a stream to disk when it gets its first message, and when another block is deleted (ADR 267).
- * Otherwise a purge could delete every synced block, and a power cut could then lose the rest. Every replica would be behind its
- * own Raft snapshot, and would wait forever for a leader to catch up from.
+ * Syncs the newest block file of a JetStream stream to disk, when that block gets its first message and when another block is
+ * deleted (ADR 267). Otherwise a purge could delete all synced blocks, and a power cut could lose the unsynced rest. Every
+ * replica would then have less data than its Raft snapshot says, and would wait forever for a leader to send the missing data.
  */
 import { type FSWatcher, watch } from 'node:fs';
 import { open, stat } from 'node:fs/promises';

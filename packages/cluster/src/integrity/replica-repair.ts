@@ -63,8 +63,8 @@ export class ReplicaRepair {
         await store.damaged.keep(replica, (await store.verify(replica, Infinity)).damagedFiles);
       else if (store.isQuarantined) await this.#setAside(replica);
       else {
-        // The decision to discard the replica may become outdated while nats-server keeps storing messages in it. So restart the
-        // server without its streams, and throw, which makes the next attempt decide again.
+        // The replica should be discarded, but that decision may become outdated while `nats-server` keeps storing messages in
+        // the replica. So restart the server without its streams, and throw. The next attempt then decides again.
         await restartServer();
         throw new Error('nats-server has been restarted without streams');
       }
@@ -79,8 +79,8 @@ export class ReplicaRepair {
   }
 
   /**
-   * Decides how to repair a replica. A full verification of the peers' files may take long, so it is requested only when nothing
-   * else prevents the repair.
+   * Decides how to repair a damaged replica from the other replicas. They must first verify their own files completely, which may
+   * take long. That verification is therefore requested only when nothing else prevents the repair.
    */
   async #verdictOn(replica: ReplicaFiles): Promise<RepairVerdict> {
     const { store, peers } = this.options;

@@ -12,9 +12,9 @@ export interface ReadRequest {
 }
 
 /**
- * Reads the next batch of a subject's messages from any replica. Use `readNext` instead in the middle of a stream with several
- * subjects. There this call is slow, because `nats-server` loads up to half of the stream to count the subject's remaining
- * messages.
+ * Reads the next batch of a subject's messages from any replica. If the stream has several subjects and the read starts in its
+ * middle, use `readNext` instead. This call would be slow there, because `nats-server` loads up to half of the stream to count
+ * the subject's remaining messages.
  * @throws if the batch does not end in time; the messages that were yielded before are valid
  */
 export async function* readOnce(
@@ -35,8 +35,8 @@ export async function* readOnce(
 }
 
 /**
- * The first message of a subject at or after a sequence. Any replica may supply the message at exactly that sequence. Only the
- * leader is trusted to skip sequences or to report the end, because another replica may still be catching up.
+ * Returns the first message of a subject at or after a stream sequence. Any replica may supply a message that has exactly that
+ * sequence. Any other result must come from the stream's leader, because a replica that is still catching up could lack messages.
  */
 export async function readNext(
   connection: NatsConnection,

@@ -56,8 +56,8 @@ export function brokerRole(settings: ClusterSettings): ServerRole {
 
 /**
  * Returns the role for a NATS server that joins an existing cluster with an empty directory. The role claims more than twice the
- * real number of brokers, and NATS takes that as the cluster's size. So empty servers can never form a majority and bootstrap a
- * cluster of their own. The existing leader later tells the server the real size.
+ * real number of brokers, and NATS takes that as the cluster's size. Even all empty servers together then lack a majority, so
+ * they cannot bootstrap a cluster of their own. The existing leader later tells the server the real size.
  */
 export function withPaddedRoutes(role: ServerRole): ServerRole {
   return { ...role, brokers: 2 * role.brokers + 1 };
@@ -65,8 +65,8 @@ export function withPaddedRoutes(role: ServerRole): ServerRole {
 
 /**
  * Returns the role for a broker's NATS server that temporarily runs without streams. The server gets another name, so that the
- * other servers do not expect replicas on it. A random suffix keeps the name unique even if two brokers have the same node ID.
- * Both can then connect, and so detect the duplicate.
+ * other servers do not expect replicas on it. The name has a random suffix. Two brokers that wrongly have the same node ID can
+ * therefore still connect, and detect that mistake.
  */
 export function withoutStreams(role: ServerRole): ServerRole {
   const name = `gateway-of-${role.name}-${randomBytes(4).toString('hex')}`;

@@ -58,7 +58,10 @@ export class AutoRebalance {
     this.#streak = undefined;
   }
 
-  /** Must be called for every heartbeat of another replica of the partition. */
+  /**
+   * Tracks how long the preferred replica has been healthy. It must be called for every heartbeat from another replica of the
+   * partition.
+   */
   heard(nodeId: number, member: string, heartbeat: PartitionHeartbeat, nowMs: number): void {
     if (nodeId !== this.options.replicas.electable[0]) return;
     const { role } = heartbeat;

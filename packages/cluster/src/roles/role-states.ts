@@ -6,7 +6,10 @@ export interface FollowingState {
   /** The log cursor after the last entry that the state reflects. */
   readonly cursor: LogCursor;
   apply(batch: FollowedBatch): void;
-  /** See `PartitionFollower.backPressure`. */
+  /**
+   * A promise that the next batch has to wait for, while the state grows faster than its checkpoint is written. Otherwise it
+   * returns undefined.
+   */
   backPressure?(): Promise<void> | undefined;
   /**
    * Turns this follower into the leader. The returned object takes over the partition's state, so this object must not be used

@@ -141,8 +141,8 @@ class YamlSettings {
     try {
       return this.environment === undefined ? written : withPlaceholders(written, this.environment);
     } catch (error) {
-      // A missing variable is only recorded here, because published Helm charts use unset variables in settings that Grevy
-      // ignores.
+      // An unset environment variable is only noted here, and causes no error yet. Published Helm charts use unset variables in
+      // settings that Grevy ignores, and those files must still load.
       if (error instanceof MissingVariable) {
         this.#unfilled ??= error.message;
         return written;

@@ -19,8 +19,8 @@ const TEXT = /^(text\/.+|application\/(.+\+)?(json|xml|yaml|x-yaml))$/;
 const FILE = /^(image\/(jpeg|png|gif|webp)|application\/pdf)$/;
 
 /**
- * Attaches the content of documents to the messages. Not every API accepts files in a tool result, so those files follow the
- * round's results as a user message.
+ * Attaches the content of documents to the messages for the language model. Not every provider's API accepts files in a tool
+ * result. Files from tools are therefore sent in an extra user message, after the tool results of the same round.
  */
 export async function withAttachments(
   messages: readonly Message[],
@@ -72,8 +72,8 @@ class DocumentReader {
   }
 
   /**
-   * Reads the documents that a tool has returned. An unreadable one becomes a note to the language model, because no operator
-   * could resolve an incident about it.
+   * Reads the documents that a tool has returned. If a document can never be read, the language model gets a note in its place.
+   * An incident would be useless, because an operator could not fix the cause.
    */
   async reported(references: readonly JsonValue[] = []): Promise<readonly Part[]> {
     const parts: Part[] = [];

@@ -1,7 +1,7 @@
 /**
  * Builds a readable excerpt of an HTTP response. Secrets are masked before the text is truncated, because a truncated secret
- * would no longer be recognized. Apart from decoding escapes, the excerpt leaves values unchanged, so that the server can later
- * find and hide the values of masked variables in it.
+ * would no longer be recognized. Other values are only unescaped, and not reformatted. The Grevy server can therefore still
+ * recognize the values of masked variables in the excerpt, and hide them.
  */
 import type { JsonValue } from '@grevy/client';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';

@@ -75,8 +75,8 @@ export const multiInstanceBody: ContainerProcessor<MultiInstanceBody, InputColle
   },
 
   /**
-   * Finishes the body once its last inner instance has terminated. If the body itself is not terminating, its completion
-   * condition has terminated the inner instances, so it completes.
+   * Finishes the multi-instance body once its last inner instance has terminated. If the body is terminating, it terminates.
+   * Otherwise it completes, because its completion condition has ended the inner instances.
    */
   afterChildTerminated(context) {
     const instance = context.processing.state.instanceOf(context.key);

@@ -40,9 +40,9 @@ export const referencesMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state,
 };
 
 /**
- * Moves an instance's lock on the correlation key of its start message to the target process. Buffered start messages that the
- * source process has consumed are also marked as consumed by the target process. Otherwise they could reach the instance again,
- * or start another one.
+ * Migrates the lock that an instance holds on the correlation key of its start message, so that the lock applies to the target
+ * process. Buffered start messages that the source process has consumed are marked as consumed by the target process too.
+ * Otherwise they could reach the instance again, or start another instance.
  */
 export const startLockMigrated: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key) => {
   const { bpmnProcessId, tenantId } = state.instanceOf(key).value;

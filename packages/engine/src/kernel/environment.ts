@@ -23,7 +23,10 @@ export interface EngineSettings {
    * §9).
    */
   readonly runsUserTasksAsJobs?: boolean;
-  /** Whether all data may be purged although the clock is not controlled (ADR 154). */
+  /**
+   * Whether clients may purge all data even if they may not change the clock. An adjustable clock alone already allows a purge
+   * (ADR 154).
+   */
   readonly allowsPurge?: boolean;
   /** Whether a candidate group that is the name of a group is replaced by the ID of that group (ADR 137). Default: true. */
   readonly resolvesGroupNames?: boolean;

@@ -56,7 +56,10 @@ export interface AwaitedResult {
   readonly fetchVariables: readonly string[];
   /** The response, if it is already known but must not be sent until later batches have been processed. */
   readonly response?: ResponseRecord | undefined;
-  /** The earlier requests that this request has repeated, oldest first. Their clients may still be waiting. */
+  /**
+   * If this request is a repetition, the earlier requests that asked for the same result, oldest first. Their clients may still
+   * be waiting too.
+   */
   readonly earlierWaits?: readonly Wait[] | undefined;
 }
 

@@ -65,9 +65,9 @@ export function guarded<V extends ValueType, Subject>(guard: Guard<V, Subject>):
     if (missing !== undefined) return forbidden(missing);
     if (granted.taskList === undefined) return subject;
     const unlimited = unlimitedPermissions(granted);
-    // The task list's allowlist does not apply to a sender whose other permissions suffice for the command. Some commands need no
-    // permission at all, such as a signal without a receiver. So the sender must also have at least one other permission, or
-    // every task list user would pass.
+    // The task list's allowlist is skipped if the sender's permissions from other roles suffice for the command. The sender must
+    // have at least one such permission. Otherwise every task list user would skip the allowlist for commands that need no
+    // permission at all, such as a signal without a receiver.
     if (Object.keys(unlimited.grants).length > 0 && missingIn(unlimited) === undefined) return subject;
     return (
       unlistedRejection(processing.command) ??

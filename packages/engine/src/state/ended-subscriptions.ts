@@ -15,8 +15,8 @@ export class EndedSubscriptions {
   #ended = new Set<string>();
   #endedBefore: ReadonlySet<string> = new Set();
   /**
-   * A subscription is doubted if it may have been opened after its end. This maps the key of each such subscription to the number
-   * of checks that remain for it.
+   * The message subscriptions that a late command may have opened after they had already ended. Each subscription's key is mapped
+   * to the number of times that it will still be checked.
    */
   readonly #doubted = new Map<Key, number>();
 
@@ -50,9 +50,9 @@ export class EndedSubscriptions {
   }
 
   /**
-   * Yields the keys of the waiting message subscriptions that a late command may have opened after they had already ended. The
-   * caller resends the acknowledgement of each opening, to which the process instance's partition responds by closing an obsolete
-   * subscription.
+   * Yields the keys of the waiting message subscriptions that a late command may have opened after they had already ended. For
+   * each of them, the caller acknowledges the opening again. The process instance's partition then closes the subscription if it
+   * is obsolete.
    */
   *doubted(isWaiting: (subscriptionKey: Key) => boolean): Generator<Key, void, undefined> {
     for (const [key, left] of this.#doubted) {

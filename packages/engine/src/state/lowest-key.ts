@@ -9,9 +9,9 @@ import type { TableSet } from './table/table-set.js';
 
 const RAISED_ROW = 'partition';
 /**
- * The table row that stores the key counter after the partition has skipped a range of keys. It is kept apart from `RAISED_ROW`,
- * because the keys below that row's counter are free for imported history, whereas the keys below a skip may have been issued by
- * this partition.
+ * The name of the table row that stores the key counter after the partition has skipped a range of keys. This counter is kept
+ * apart from the one in `RAISED_ROW`, because they mean different things. Keys below the raised counter are free for imported
+ * history, whereas keys below this counter may have been issued by this partition.
  */
 const SKIPPED_ROW = 'skipped';
 

@@ -1,4 +1,7 @@
-/** Events that have hit a start event of a process and wait for the instance they start (spec 11 §11.2). */
+/**
+ * Stores each event trigger, such as a message or a timer, that has fired a start event of a process. It is kept until the new
+ * process instance consumes it (spec 11 §11.2).
+ */
 import type { Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';

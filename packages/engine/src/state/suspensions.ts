@@ -81,7 +81,10 @@ export class Suspensions {
     }
   }
 
-  /** Removes the suspension, the repair and the deferred commands of a process instance that has ended. */
+  /**
+   * Removes what is stored here about a process instance that has ended: its suspension, its deferred commands, and any migration
+   * or modification in progress (`repairs`).
+   */
   forget(processInstanceKey: Key): void {
     if (this.table.size > 0) this.table.delete(processInstanceKey);
     if (this.repairs.size > 0) this.repairs.delete(processInstanceKey);

@@ -49,8 +49,8 @@ export class PlayedExporter {
   readonly #abort = new AbortController();
   readonly #checks = new ExporterChecks('test', this.#logger());
   /**
-   * The exported form of each played record. It is reused because a server retries with the same objects, by which an exporter
-   * may recognize the records that it has sent.
+   * Caches the object that the exporter gets for each record. A real server passes the same objects again when it retries, and an
+   * exporter may rely on their identity to recognize the records that it has already sent.
    */
   readonly #shown = new WeakMap<AnyRecord, readonly ExportedRecord[]>();
   /** The first wrong value that the exporter has passed to its controller. */

@@ -36,8 +36,8 @@ const JAAS_OPTION =
 const QUOTED_LOGIN = /\b(?:username|password)\s*=\s*"[^"]*"/g;
 
 /**
- * Matches backslashes that are meant literally, as in `CORP\tom`. In a JAAS entry of a Java properties file, one literal
- * backslash would have to be written as four.
+ * Matches backslashes that the user meant literally but did not escape, as in `CORP\tom`. In a JAAS entry of a Java properties
+ * file, each literal backslash must be written as four.
  */
 const PLAIN_BACKSLASHES = /(?<!\\)(?!(?:\\{4})+(?!\\))\\+(?![\\"'=:#! ]|u[\da-fA-F]{4})/g;
 

@@ -7,8 +7,9 @@
 export const MAX_START_TIMES = 6_000;
 
 /**
- * To save memory, the exporter merges the stored start times of old spans, which may make a span start too early. This is the
- * largest such error, as a fraction of the span's duration. With it, 30 years need fewer than 5,000 start times.
+ * To save memory, the exporter merges the stored start times of old spans, so a span may be reported as starting too early. This
+ * is the largest such error, as a fraction of the span's duration. At this tolerance, fewer than 5,000 stored times cover 30
+ * years.
  */
 export const START_TIME_TOLERANCE = 0.01;
 

@@ -22,8 +22,9 @@ export function compileNode(node: Node): Evaluator {
 }
 
 /**
- * Wraps an evaluator so that its work counts against the evaluation's budget. If the result is a simple value that cannot refer
- * to others, the memory counted for intermediate values is released. FEEL has no side effects, so those values are garbage.
+ * Wraps an evaluator so that its work counts against the evaluation's budget. If the result is a simple value, such as a number,
+ * it cannot refer to any intermediate value. FEEL has no side effects, so those values are then garbage, and their memory is
+ * returned to the budget.
  */
 export function chargedNode(evaluate: Evaluator): Evaluator {
   return (scope) => {

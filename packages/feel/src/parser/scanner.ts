@@ -1,8 +1,7 @@
 /**
- * Reads the text of an expression piece by piece. There are no tokens: words need no blanks between them
- * (`1in[1]`), so every rule tries its own pieces and goes back to where it started when one is missing.
- *
- * Invariant: a method that finds nothing leaves `position` where it was.
+ * Reads the text of a FEEL expression for the parser. There is no separate tokenizer, because words need no blanks between them,
+ * as in `1in[1]`. Each grammar rule tries to read the text that it expects, and backtracks if that fails.
+ * Invariant: a method that finds nothing leaves `position` unchanged.
  */
 
 const SPACE = 0x20;

@@ -99,8 +99,8 @@ export class AuditReporter {
   }
 
   /**
-   * Audits a failed sign-in. It does not wait for the entry to be written, because entries are rate-limited separately for
-   * existing users, so the response time could reveal which usernames exist.
+   * Audits a failed sign-in, without waiting for the entry to be written. Existing users have their own rate limits for such
+   * entries, so waiting would let the response time reveal which usernames exist.
    * @param username undefined unless the user exists, because people sometimes type their password into the name field
    */
   signInFailed(username: string | undefined, reason: string, address: string): void {

@@ -35,8 +35,8 @@ export function onAccessEnd(
 }
 
 /**
- * Resolves with the result, or rejects if the caller loses a right first. A gained right is ignored, because the call cannot be
- * repeated.
+ * Resolves with the result of a running call, or rejects if the caller loses a right before that. If the caller only gains a
+ * right, the call continues, because the client could not safely repeat it.
  */
 export function unlessRevoked<Result>(caller: AccessLifetime, result: Promise<Result>): Promise<Result> {
   if (caller.onAccessChange === undefined) return result;

@@ -1,7 +1,7 @@
 /**
- * Detects clients that ping too often (spec 01 §8.4; gRPC proposal A8). Each ping that comes too early is a strike. Sending data
- * clears the strikes, because many clients ping whenever data arrives, to measure the connection. Pings without open calls get no
- * special rule, because no known client sends them more often than every 30 s.
+ * Detects clients that send HTTP/2 pings too often (spec 01 §8.4; gRPC proposal A8). Each ping that comes too early is a strike.
+ * The strikes are cleared when the gateway sends data, because many clients answer data with a ping to measure the connection.
+ * Pings on a connection without open calls get no stricter limit, because no known client sends them more often than every 30 s.
  */
 import { MAX_PING_STRIKES } from '../limits.js';
 

@@ -17,8 +17,8 @@ export class StreamRoom {
   maxJobs = Infinity;
   #window = 1;
   /**
-   * How many jobs the worker could finish well before they time out, judging by its last job, even if it ran them one after the
-   * other.
+   * How many jobs the worker could run one after the other and still finish well before they time out. It is estimated from the
+   * worker's last job.
    */
   #timelyJobs = Infinity;
   #lastChangeMs = 0;

@@ -69,8 +69,8 @@ export class BackpressureQueue {
   ) {}
 
   /**
-   * Queues a new command without sending it first, which spares the partition a refusal. Returns undefined if nothing waits and
-   * there is no overload.
+   * Queues a new command without sending it first, because the overloaded partition would only refuse it. Returns undefined if
+   * the command may be sent at once, which is when the queue is empty and there is no sustained overload.
    * @throws GrpcError the partition's last error, if the command times out in the queue
    */
   join(): Promise<RefusedCommand> | undefined {
@@ -123,7 +123,8 @@ export class BackpressureQueue {
     if (this.#size === 0) return;
     this.#movedAtMs = this.runtime.monotonicMs();
     this.#recentAnswers += 1;
-    // As long as no woken command is refused again, wake two per response, because the partition's capacity may have grown.
+    // Wake two waiting commands per response instead of one, to find out whether the partition's capacity has grown. That stops
+    // as soon as the partition refuses one of the woken commands again.
     this.#wake(this.#areProbesTaken ? 2 : 1);
   }
 

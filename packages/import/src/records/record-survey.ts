@@ -1,7 +1,8 @@
 /**
- * Detects missing records. A gap in the positions proves nothing, because commands are usually not exported. Two things are
- * proof: a gap in the `sequence` that the Elasticsearch and OpenSearch exporters count for each value type, and a record that
- * lacks a companion that is always written with it. A day without any record is only a suspicion.
+ * Detects records that are missing from an import's source. A gap in the log positions proves nothing, because commands are
+ * usually not exported, and a day without records is only suspicious. Two things are proof:
+ * - a gap in the `sequence`, which the Elasticsearch and OpenSearch exporters count for each value type;
+ * - a record without another record that the engine always writes together with it.
  */
 import { EMPTY_DOCUMENT, counterOfKey, keyFromText, type AnyRecord, type ValueType } from '@grevy/protocol';
 import type { Finding } from '../bundle/bundle-item.js';
@@ -33,8 +34,8 @@ export class RecordSurvey {
    */
   readonly #days = new Map<number, { readonly seen: Set<string>; readonly needed: Set<ValueType> }>();
   /**
-   * The days on which a partition has no records, so that some may be missing. A day is left out if there is proof that nothing
-   * is missing.
+   * The days on which some partition has no records, which suggests that records are missing. A day is left out if there is proof
+   * that nothing is missing.
    */
   readonly #suspectDays = new Map<number, 'counted' | 'uncounted'>();
   readonly #sequenceGaps = new Set<string>();
@@ -152,8 +153,8 @@ export class RecordSurvey {
 }
 
 /**
- * Returns the value types of the other records that the engine writes together with this event. If the source has none of such a
- * type, records are missing.
+ * Returns the value types of the records that the engine always writes together with this event. If the import's source has no
+ * record of one of these types, records are missing.
  */
 function writtenWith(event: AnyRecord): readonly ValueType[] {
   switch (event.valueType) {

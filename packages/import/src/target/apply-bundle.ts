@@ -81,8 +81,8 @@ class ApplyRun {
   async all(): Promise<boolean> {
     const highestKeys = this.bundle.source.partitions.map(({ highestKey }) => keyToText(highestKey));
     await this.server.json('POST', IMPORT_PATHS.begin, { bundleId: this.#importId, highestKeys });
-    // The server counts the resources, instances and messages that it has received, but not the other data. These three steps
-    // come last, so that complete counts prove that the whole import has arrived.
+    // The server counts the resources, instances and messages that it has received, but not the shared data and documents. The
+    // counted kinds are therefore sent last, so that complete counts prove that the whole import has arrived.
     const steps = [
       () => this.#sharedData(),
       () => this.#documents(),

@@ -14,9 +14,9 @@ export function encodeInitialEntry({ nodeId, member, version }: LeaderInfo, atte
 }
 
 /**
- * Decodes the leader from an initial entry. Returns undefined if the payload is not an initial entry.
- * @throws {LogError} NEWER_FORMAT if that leader allows more appends in flight than this version could fence off when it takes
- * over
+ * Decodes a leader's initial log entry, which says who leads. Returns undefined if the payload is not an initial entry.
+ * @throws {LogError} NEWER_FORMAT if that leader may have more appends in flight than this version supports. This version could
+ * not fence off all of them in a failover.
  */
 export function decodeInitialEntry(payload: Uint8Array): LeaderInfo | undefined {
   if (payload.length === 0) return undefined;

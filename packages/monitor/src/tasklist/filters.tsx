@@ -35,8 +35,8 @@ interface FiltersProps {
 export function Filters({ list, items, isUnfolded, onChange, children }: FiltersProps) {
   const { filters } = list;
   const { labels } = texts.filters;
-  // The filters' options come from the workload endpoint, which lists the groups, assignees and names of all open tasks. It is
-  // also queried while the filters are collapsed, if the name of a selected process has to be shown.
+  // The options of the filters come from the workload endpoint, which lists the groups, assignees and names of all open tasks.
+  // While the filters are collapsed, the endpoint is queried only to get the name of a selected process.
   const { value: workload } = useQuery(
     isUnfolded || filters.process !== undefined ? 'choices' : undefined,
     (signal) => get<Workload>('/grevy/workload', signal),
@@ -103,8 +103,8 @@ export function Filters({ list, items, isUnfolded, onChange, children }: Filters
 }
 
 /**
- * Returns the options of each filter. Besides the workload's values, they include those of the listed tasks, which may be
- * completed, and the currently selected values.
+ * Returns the options of each filter. They come from three sources: the workload endpoint, which covers only open tasks; the
+ * tasks in the current list, which may be completed; and the values that are currently selected.
  */
 function choicesOf(
   { view, filters }: ListState,

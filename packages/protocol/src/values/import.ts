@@ -13,12 +13,15 @@ import { INSTANCE_ENTRIES, MESSAGE_ENTRIES, RESOURCE_ENTRIES } from './import-en
 import { messageSubscription } from './message-subscription.js';
 import { multiInstance } from './multi-instance.js';
 
-/** The partition that imports the resources, and coordinates the beginning and the end of every hold. */
+/**
+ * The partition that imports the deployed resources. It also coordinates when all partitions are put on hold for an import or an
+ * export, and when that hold ends.
+ */
 export const IMPORT_PARTITION_ID = 1;
 
 /**
- * The reasons for which a partition can be on hold. During RELEASING, an import accepts no more data and cannot be aborted. The
- * indexes are stored, so only append to this list.
+ * The reasons for which a partition can be on hold. RELEASING is the last phase of an import, in which it accepts no more data
+ * and cannot be aborted. The indexes in this list are stored, so only append to it.
  */
 export const HOLDS = ['NONE', 'IMPORT', 'RELEASING', 'EXPORT'] as const;
 export type HoldKind = (typeof HOLDS)[number];

@@ -27,7 +27,10 @@ export const jobRecovery = object((field) => ({
   permittedTenantIds: field.identifiers(),
   permitsAllProcesses: field.boolean(false),
   permittedProcessIds: field.identifiers(),
-  /** The next job to examine or, within a process instance, the path to the next element instance. */
+  /**
+   * Where the next CONTINUE command resumes. This is the key of the next job to examine. If the command selects a process
+   * instance, it is the path of keys to the next element instance.
+   */
   cursor: field.keys(),
   /** The number of jobs that have been made available so far. */
   count: field.int(0),

@@ -54,8 +54,8 @@ export const messageSubscriptionIntents = {
   MIGRATE: banningCommand(9),
   MIGRATED: event(10),
   /**
-   * Grevy's own event: buffered messages that the old process has received also count as received by the migration's target
-   * process (ADR 135).
+   * An event that only Grevy has. A process receives each buffered message only once. After a migration, this event marks the
+   * messages that the source process has received as received by the target process too (ADR 135).
    */
   RECEIPTS_MIGRATED: event(100, STORED_ONLY_SINCE_HARDENING),
   /**

@@ -8,8 +8,8 @@ import { splitAtFields } from './json-tokens.js';
 import { HIDDEN, MaskedNames } from './masked-names.js';
 
 /**
- * Returns a function that hides an already masked JSON text completely if one of its values is hidden because it repeats a masked
- * variable. A string of which only a part is hidden does not trigger this.
+ * Returns a function that prepares an already masked JSON text for a form. The function hides the whole text if one of its values
+ * was hidden for repeating a masked variable. A string that is only partly hidden does not count.
  */
 export function formValueMask(maskedVariables: readonly string[]): (shown: string) => string {
   if (maskedVariables.length === 0) return (shown) => shown;

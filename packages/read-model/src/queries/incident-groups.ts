@@ -1,4 +1,7 @@
-/** Active incidents by cause: definition, element, type and message, without the parts that vary. */
+/**
+ * Groups the active incidents by cause. A cause consists of the process definition, the element, the error type and the error
+ * message without its variable parts.
+ */
 import type { IncidentGroup } from '@grevy/api';
 import { type Access, ERROR_TYPES } from '@grevy/protocol';
 import type { CauseRow, IncidentRow } from '../entities/incidents/row.js';

@@ -31,8 +31,8 @@ interface ActiveElement extends Pick<UserTaskRow, 'assignee' | 'candidateUsers' 
 }
 
 /**
- * Selects the active elements. An element instance has a higher key than its parent, so the limit never includes a child without
- * its parent.
+ * Selects the active element instances of a root instance and its called instances. They are ordered by key, and a child has a
+ * higher key than its parent. The LIMIT therefore never keeps a child without its parent.
  */
 const ACTIVE_ELEMENTS = `
   WITH tree AS (SELECT key, parentElement FROM processInstances WHERE (key = ?1 OR root = ?1) AND +state = ${ACTIVE}),
@@ -45,9 +45,9 @@ const ACTIVE_ELEMENTS = `
   WHERE e.state = ${ACTIVE} ORDER BY e.key LIMIT ${MAX_ELEMENTS_OF_REQUEST}`;
 
 /**
- * Selects the variables from which a case may get its display name: the dedicated display name variable, and the variables with
- * which the instance was started. Values written later are excluded, because the user who started the case must not see data such
- * as a worker's `apiKey`.
+ * Selects the variables from which a process instance may get its display name: the dedicated display name variable, and the
+ * variables with which the instance was started. Values written later are excluded, because the name is shown to the user who
+ * started the instance, who must not see data such as a worker's `apiKey`.
  */
 const CASE_VARIABLES = `
   SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
@@ -55,7 +55,7 @@ const CASE_VARIABLES = `
     AND ${isNotDropped('v')}
   ORDER BY v.key`;
 
-/** The variables that may name a case. */
+/** The variables from which a process instance may get its display name. */
 export interface CaseVariables {
   readonly variables: readonly CaseVariable[];
   readonly localVariables: readonly CaseVariable[];
@@ -73,8 +73,9 @@ export class RequestDetails {
   }
 
   /**
-   * Returns the current steps of a request, which are its innermost active element instances. Instances that would be displayed
-   * identically are merged into one step. Tasks that are assigned to the requester come first.
+   * Returns the current steps of a request, which is a process instance as the user who started it sees it. The steps are the
+   * innermost active element instances. Those that would be displayed identically are merged into one step. Tasks that are
+   * assigned to the user come first.
    */
   stepsOf(
     root: number,

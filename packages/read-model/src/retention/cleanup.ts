@@ -84,8 +84,8 @@ export class Cleanup {
       write();
       this.#pace.removed(bound, runtime.monotonicMs() - startMs);
     }
-    // Free pages are returned to the file system after every step, not only at the end of a cleanup round. After the retention
-    // was shortened, a round takes long, and a full disk needs the space sooner.
+    // Free pages are returned to the file system after every step, and not only at the end of a cleanup round. If an operator has
+    // shortened the retention to relieve a full disk, the round takes long, and the space is needed before it ends.
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     if (!hasMore && !hasFreePages) {
       this.#endedRounds.push({ roundMs: nowMs, wallClockMs });
@@ -98,8 +98,8 @@ export class Cleanup {
 
   #betweenRounds(wallClockMs: number): number {
     const untilRoundMs = this.#untilRoundMs;
-    // The time until the next round is set to 0 while pages are released, in case that throws. After an error the next step runs
-    // a full period later, so it must begin a round without waiting further.
+    // `#untilRoundMs` is temporarily set to 0, in case releasing the pages throws. After an error, the next step runs only a full
+    // cleanup period later. That step must then begin a round at once.
     this.#untilRoundMs = 0;
     const hasFreePages = this.#releaseFreePages(wallClockMs);
     this.#untilRoundMs = untilRoundMs;
@@ -128,9 +128,9 @@ export class Cleanup {
   }
 
   /**
-   * Returns the time up to which the cleanup may remove the rows of released document references. The document sweep needs those
-   * rows for a grace period, to find the documents to delete. So the result is the time of the newest cleanup round that ended at
-   * least that period ago.
+   * Returns a cutoff time: the cleanup may remove the rows of document references that ended before it. Those rows must stay for
+   * a grace period, because the document sweep reads them to find the documents to delete. The cutoff is therefore the time of
+   * the newest cleanup round that ended at least one grace period ago.
    */
   #sweptMs(wallClockMs: number): number {
     const graceMs =

@@ -51,10 +51,11 @@ export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope
   SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
 
 /**
- * Selects the column `instance`: the process instances that have a matching variable, possibly with duplicates. A local variable
- * counts while its element is active, unless the process instance itself has a variable of that name.
+ * Returns SQL that selects the keys of the process instances with a matching variable, as the column `instance` and possibly with
+ * duplicates. A local variable counts while its element is active, unless the process instance itself has a variable of that
+ * name.
  * @param variable a condition on the rows of `variables`
- * @param from the table `variables`, with an index if a certain one has to be used
+ * @param from the table `variables`, optionally with an INDEXED BY clause
  */
 export function currentOwners(variable: Condition, from = 'variables'): Condition {
   // DISTINCT merges the equally named local variables of a multi-instance activity. Without it, the NOT EXISTS below would scan

@@ -23,9 +23,9 @@ import { partsOf } from './sole-value.js';
 export type Total = Pick<Page, 'totalItems' | 'hasMoreTotalItems'>;
 
 /**
- * Returns the total of a search.
- * @param matching the condition of the whole query
- * @param frequent a frequent variable in the query's filter
+ * Returns the number of matches of a search.
+ * @param matching the SQL condition of the whole query
+ * @param frequent set if the query filters by a variable value that many instances have
  */
 export function totalOf(
   database: Database,
@@ -69,8 +69,8 @@ export function cheapTotal(
 }
 
 /**
- * Returns the number at which counting may stop if the caller does not need the exact total, or undefined if the caller does. It
- * is used where counting has to read every match.
+ * Returns the number of matches at which counting may stop. Returns undefined if the caller needs the exact total. The cap is
+ * meant for searches that have to read every match in order to count it.
  */
 export function optionalTotalCap({ isTotalOptional, maxTotal, page }: Query): number | undefined {
   if (isTotalOptional !== true || maxTotal !== undefined || page.kind !== 'offset') return undefined;

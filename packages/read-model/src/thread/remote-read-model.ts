@@ -39,8 +39,8 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
   /** By partition, the position up to which changes are announced, but not written yet. */
   readonly #announced = new Map<number, number>();
   /**
-   * The partitions for which a query has stopped waiting for announced changes to be written. The query has missed those changes,
-   * so listeners must be notified again when they are written.
+   * The partitions for which a query has given up waiting for recent changes to reach the database. That query has returned
+   * outdated data, so the change listeners must be notified again once the changes are written.
    */
   readonly #missed = new Set<number>();
   /** The callers that wait for a position. */

@@ -25,8 +25,8 @@ const URL_OR_SECRET = /^"(?:[a-z][a-z\d+.:-]*:\/\/|.*(?:camunda\.secrets\.|\{\{\
 /**
  * Describes one failed element to the caller of a variable correction: its inputs, the fields that it reads, and its local copies
  * of variables.
- * @param hidesEquality whether a masked input is reported as changed whenever the request sets it, so that the response does not
- * reveal whether the new value equals the hidden one
+ * @param hidesEquality if true, a masked input is reported as changed whenever the request sets it. The response then does not
+ * reveal whether the new value equals the hidden one.
  */
 export function shownStep(
   step: ReportedStep,

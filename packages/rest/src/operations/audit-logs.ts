@@ -23,8 +23,9 @@ export const AUDIT_LOG_OPERATIONS = [
       const [{ maxTotal }, searchDepth] = [query, searchDepthOf(query)];
       if (maxTotal !== undefined && maxTotal < 0)
         throw badRequest(`maxTotal must not be negative, but is ${maxTotal}.`);
-      // Wait for the read model to catch up, so that the search sees the latest audit entries. The client cannot ask for this by
-      // log position: a rejected request returns no position, and the request usually came from another client.
+      // Wait for the read model to catch up, so that the search sees the latest audit entries. The client could not name a log
+      // position to wait for. The audited request usually came from another client, and a rejected request returns no position
+      // anyway.
       await call.catchUp();
       const sort = body.sort.length === 0 ? NEWEST_FIRST : body.sort;
       return found(

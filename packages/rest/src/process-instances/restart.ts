@@ -181,8 +181,9 @@ async function modelOf(key: string, readModel: ReadModel): Promise<string | unde
 }
 
 /**
- * Returns a rejection if the variables of the restart refer to documents that no longer exist. Documents that do exist are safe:
- * the new instance refers to them too, so they survive the removal of the old instance (ADR 125).
+ * Returns a rejection if the variables of the restarted instance would refer to documents that no longer exist. Existing
+ * documents need no further protection. The new instance refers to them too, so they are kept when the old instance is removed
+ * (ADR 125).
  */
 async function missingDocuments(
   { variables, start }: RestartPlan,

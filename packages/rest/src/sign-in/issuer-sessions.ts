@@ -226,8 +226,8 @@ export class IssuerSessions implements SignInMethod {
     const { tokenSignIn, authenticate } = this.gateway;
     if (tokenSignIn !== undefined) return tokenSignIn.identifyUser(token, proof, addedClaimsOf(supplement));
     const identified = await authenticate(`Bearer ${token}`);
-    // Whoever signs in through a browser is a user. If the token was taken for that of an OAuth client, its subject is therefore
-    // used as the username.
+    // Whoever signs in through a browser is a user. If authentication has classified the token as an OAuth client's, that is
+    // corrected, and the token's `sub` claim becomes the username.
     const subject = identified.sender?.kind === 'client' ? textInClaim(claimsOf(token), 'sub') : undefined;
     return subject === undefined ? identified : { ...identified, sender: { kind: 'user', name: subject } };
   }

@@ -6,8 +6,8 @@ import type { Readable } from 'node:stream';
 import { ByteAccumulator } from './byte-accumulator.js';
 
 /**
- * Collects the chunks that the source still pushes in one buffer, and signals back-pressure. The stream gets the bytes as one
- * chunk when it is released or when its source ends.
+ * Pauses a stream. Chunks that its source still pushes are collected in one buffer, and the source is told to stop. The stream
+ * gets the collected bytes as one chunk when it is released or when its source ends.
  * @param onGrowth is called with each increase of the buffer's memory, in bytes
  * @returns the function that releases the stream
  */
@@ -21,8 +21,8 @@ export function holdBack(stream: Readable, onGrowth?: (bytes: number) => void): 
     stream.push = push;
     if (held.length > 0) stream.push(held.take());
   };
-  // The function is bound to a constant first, because V8 allocates a function literal that is assigned directly to a property in
-  // the old generation. There it would keep the stream and all its references alive until the next full garbage collection.
+  // The function is not assigned to `stream.push` directly, because V8 would then allocate it in the old generation of the heap.
+  // From there, it would keep the stream and all its references alive until the next full garbage collection.
   const hold = (chunk: Buffer | null): boolean => {
     if (chunk === null) {
       release();

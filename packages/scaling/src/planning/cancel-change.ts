@@ -37,8 +37,8 @@ export function cancelChange(
 }
 
 /**
- * Returns the partition count of a scale-up that the engine may already know about. Returns undefined if there is no such
- * scale-up, or if it has progressed so far that new instances are routed to all those partitions.
+ * Returns the target partition count of a pending scale-up that may already have been announced to the engine. Returns undefined
+ * if there is no such scale-up, or if new instances are already routed to all of its partitions.
  */
 export function announcedPartitionCount({ pendingChange }: ClusterConfiguration): number | undefined {
   if (pendingChange === undefined) return undefined;

@@ -51,8 +51,9 @@ export class BackupSpace {
   }
 
   /**
-   * Checks that the disk has space for a temporary copy of the state. If the broker has already paused for lack of space, the
-   * copy only has to leave the lower watermark free. An operator can thus take a backup before deleting history.
+   * Checks that the disk has space for a temporary copy of the state. Normally the space that processing needs must stay free. If
+   * the broker has already paused for lack of space, only the smaller reserve for replication must stay free. An operator can
+   * thus still take a backup before deleting history.
    */
   async #requireForState(bytes: number): Promise<void> {
     const purpose = 'a temporary copy of the state';

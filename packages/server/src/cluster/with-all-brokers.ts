@@ -8,9 +8,9 @@ import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 
 export interface StoppableCommand {
   /**
-   * Wraps the part of the command during which a `nats-server` runs, so that the caller can keep that server from outliving the
-   * process. Aborting `stopped` stops the server and makes `run` reject. The unfinished work is not cleaned up, so the caller
-   * must then exit.
+   * Wraps the part of the command during which a `nats-server` runs. The caller can use it to make sure that this server does not
+   * outlive the command's process. Aborting `stopped` stops the server and makes `run` reject. The caller must then exit, because
+   * the unfinished work is not cleaned up.
    */
   readonly whileConnected?: ((run: (stopped: AbortSignal) => Promise<void>) => Promise<void>) | undefined;
 }

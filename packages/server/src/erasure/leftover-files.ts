@@ -30,8 +30,9 @@ const SUPERSEDED = [
 ];
 
 /**
- * The file in which the background integrity check of the history stores its position. That position may contain the beginning of
- * a deleted value, which stays there if the check stops advancing.
+ * The file in which the background integrity check of the history stores where to resume. That position consists of column
+ * values, so it may contain the beginning of a value that has since been deleted. If the check stops advancing, that text stays
+ * in the file.
  */
 const SCRUB_PROGRESS = [/^scrub-history\.json(\.tmp)?$/];
 

@@ -67,7 +67,7 @@ export class ContractGuard {
     return rejection;
   }
 
-  /** The first violation by a job or its worker since the last call. */
+  /** Returns the first contract violation by a job or its worker since the last call, or undefined if there was none. */
   takeFailure(states: readonly EngineState[]): Error | undefined {
     if (this.#contracts.length === 0) return undefined;
     for (const state of states)

@@ -159,7 +159,10 @@ class TaskHistory {
     };
   }
 
-  /** A task that is older than the assignment of a business ID does not get that ID (ADR 106). */
+  /**
+   * Returns the business ID that the process instance had when the task was created. An ID that was assigned later does not apply
+   * to the task (ADR 106).
+   */
   #businessIdAtCreation(taskKey: Key, processInstanceKey: Key): string | null {
     const assignment = this.#businessIdAssignments.get(processInstanceKey);
     if (assignment === undefined) return this.#elements.get(processInstanceKey)?.businessId || null;

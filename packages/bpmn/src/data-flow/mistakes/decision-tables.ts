@@ -54,7 +54,10 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
   }
 }
 
-/** Whether the contract makes an input an integer at every task that calls the decision. */
+/**
+ * Returns a predicate that tells whether an input of a decision table is always an integer. That is so if the project's contract
+ * file makes it an integer at every task that calls the decision.
+ */
 function integerInputsOf({ reads }: DataFlow, budget: Budget): (input: Column) => boolean {
   const byInput = groupBy(reads, ({ place }) => place.xml?.parent);
   return ({ xml, name }) =>

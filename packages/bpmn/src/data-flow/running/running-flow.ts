@@ -77,9 +77,9 @@ export class RunningFlow {
 }
 
 /**
- * Returns the contract without the declarations that running instances need not follow. A user task with a form sends that form's
- * variables, whatever the contract declares. Likewise, a process that no client starts gets its variables from its calling
- * process.
+ * Returns the project's contract (its declared variables) without the declarations that running instances need not follow. A user
+ * task with a form sends that form's variables, whatever the contract declares. Likewise, a process that no client starts gets
+ * its variables from its calling process.
  * @param isStarted whether clients start the process with this ID
  */
 export function contractOfRunning(

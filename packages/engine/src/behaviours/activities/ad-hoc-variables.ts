@@ -28,7 +28,7 @@ export function describeElements(context: ElementContext<AdHocSubProcess>): void
   setLocalVariable(processing, key, value, ELEMENTS_VARIABLE, descriptions);
 }
 
-/** The output collection with one more item, before it is written. */
+/** The output collection of an ad-hoc sub-process with one item added. The variable is not changed until `write` is called. */
 export interface NextOutput {
   /** The variables of the sub-process, including the extended collection. */
   readonly evaluationContext: EvaluationContext;

@@ -38,7 +38,8 @@ export function endCorrelationIfUnanswered(processing: Processing, messageKey: K
 }
 
 /**
- * Makes a correlation wait for the subscription `next`, which gets the message in place of `ended`.
+ * A client may be waiting for the outcome of a message correlation. If the subscription `next` gets that message in place of
+ * `ended`, this makes the outcome depend on `next`.
  * @param ended the subscription before it ended
  */
 export function awaitInstead(

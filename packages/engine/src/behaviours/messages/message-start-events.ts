@@ -37,7 +37,8 @@ export function canStartByMessage(
 }
 
 /**
- * Whether a message may give its business id to a new instance. Claiming a unique id from another partition needs `GREVY_1_1`.
+ * Whether a start message may pass its business id to the new instance. If business ids must be unique and there are several
+ * partitions, the id may have to be claimed from another partition. That needs the feature level `GREVY_1_1`.
  */
 export function messagesCanGiveBusinessIds({ environment, state }: Processing): boolean {
   return (

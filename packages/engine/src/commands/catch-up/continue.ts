@@ -38,8 +38,8 @@ export const continueCatchUp: CommandHandler<'CATCH_UP'> = {
 };
 
 /**
- * After a resumption, triggers one timer or processes one command that was held back during the suspension, if it still exists.
- * If its process instance has been suspended again, it stays held back until the next resumption.
+ * Delivers one timer or command that a resumed process instance missed while it was suspended. It does nothing if the timer or
+ * command no longer exists. If the instance has been suspended again, the delivery waits until the next resumption.
  */
 function releaseEvent(processing: Processing, key: Key, value: CatchUpValue): void {
   const { timers, suspensions } = processing.state;

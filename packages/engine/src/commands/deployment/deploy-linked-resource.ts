@@ -5,7 +5,10 @@ import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
 
-/** Returns the latest version of the resource if it came from the same file. */
+/**
+ * Returns the metadata of the resource's latest version if the deployed file is a duplicate of that version, and undefined
+ * otherwise.
+ */
 export function findDuplicateResource(
   { state }: Processing,
   file: NamedResource,

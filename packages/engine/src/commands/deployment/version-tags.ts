@@ -3,8 +3,8 @@ import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 
 /**
- * Whether a deployed decision or form was stored without the version tag that its file has, and the cluster is new enough to
- * store tags. If so, deploying the same file again creates a new version, which has the tag.
+ * Whether deploying the same decision or form again must create a new version in order to store its version tag. That is so if
+ * the stored version lacks the tag that the file has, and all brokers are new enough to store tags.
  */
 export function lacksVersionTag({ state }: Processing, stored: string, ofFile: string): boolean {
   return stored !== ofFile && state.featureLevel.has('ENGINE_OF_8_9');

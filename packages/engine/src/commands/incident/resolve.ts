@@ -69,7 +69,10 @@ export const resolveIncident = guarded<'INCIDENT', KeyedIncident>({
   },
 });
 
-/** Runs the failed activation, completion or `cancel` listeners again, inside this command and without a command record of its own. */
+/**
+ * Repeats the step that has failed: an activation, a completion or a `cancel` listener. The step runs as a part of the command
+ * that resolves the incident, so no further command is written for it.
+ */
 function retryFailedStep(
   processing: Processing,
   incident: KeyedIncident,
@@ -81,8 +84,8 @@ function retryFailedStep(
   if (isProcess && instance.state === 'ELEMENT_ACTIVATED') return;
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);
-    // A terminating process has an incident if a `cancel` listener has failed. Other terminating elements have one only from
-    // versions up to 1.0.0, which raised it for a termination that was too large.
+    // A terminating process has an incident if a `cancel` listener has failed. Any other terminating element can have an incident
+    // only if Grevy 1.0.0 or older raised it, because the termination was too large for one batch.
     if (isProcess) continueAfterListener(terminating);
     else continueTermination(terminating);
     return;

@@ -36,8 +36,8 @@ function querySecrets(state: EngineState, query: JobQueueValue): JobQueueValue {
     // The key may belong to a native user task, because JOB COMPLETE accepts such keys too. A user task has no secrets.
     const task = state.userTasks.native.get(query.reportedJobKey)?.value;
     if (task !== undefined) return { ...query, tenantId: task.tenantId };
-    // The job is not in the state. It has certainly ended only if its key is one that this leader has already reached. A higher
-    // key may belong to a running job that a newer leader has created.
+    // The job is not in the state. If this leader has already issued the job's key, the job has certainly ended. A higher key
+    // proves nothing: this leader may have been replaced, and its successor may have created the job.
     return { ...query, hasJobEnded: counterOfKey(query.reportedJobKey) <= state.keys.counter };
   }
   const names = secretPlacesOfJob(state, job, []).flatMap(({ references }) =>

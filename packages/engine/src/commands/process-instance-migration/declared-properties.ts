@@ -113,8 +113,7 @@ const declaredByEventParts = declaredBy<EventDefinition>({
   // A plain string is the name of a link, which belongs to the diagram's structure. Other names are signal names.
   name: (name) => (typeof name === 'string' ? [] : one('SIGNAL_NAME', textOf(name))),
   condition: expression('CONDITION'),
-  // Nothing is declared here, because `declaredByEvent` includes a conditional event's `variableEvents` in the text of its
-  // condition.
+  // `variableEvents` needs no declaration of its own, because `declaredByEvent` makes it a part of the condition's declaration.
   variableEvents: () => [],
   errorCode: 'applied',
   escalationCode: 'applied',
@@ -131,7 +130,8 @@ function declaredByEvent(event: ValueAt<ExecutableElement, 'event'>): readonly D
 const declaredByLoop = declaredBy<LoopCharacteristics>({
   isSequential: 'mapped',
   inputCollection: expression('INPUT_COLLECTION'),
-  // The input element is a local variable of each inner instance, so the entry for `flowScope` covers its migration.
+  // The input element is a local variable of each inner instance. It is migrated together with that instance, as the rule for
+  // `flowScope` describes.
   inputElement: 'applied',
   readsInputOnce: 'applied',
   protectsOutput: 'applied',

@@ -28,7 +28,10 @@ export function skipStartListeners(root: ElementContext<ExecutableProcess>): voi
   subscribeWithoutStartEvent(root);
 }
 
-/** Opens the subscriptions of scopes whose start event was terminated. The start event would have opened them on completion. */
+/**
+ * Opens the event subscriptions of scopes whose start event a modification has terminated. The start event would normally have
+ * opened them when it completed.
+ */
 export function subscribeForTerminatedStartEvents(
   root: ElementContext,
   terminated: readonly ElementInstance[],

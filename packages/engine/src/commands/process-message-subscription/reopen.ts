@@ -1,7 +1,7 @@
 /**
- * PROCESS_MESSAGE_SUBSCRIPTION REOPEN (ADR 221). A suspended instance declines a message, and the message's partition then closes
- * the subscription. This command opens it again after the instance is resumed, so that the element gets the oldest message that
- * is still buffered.
+ * PROCESS_MESSAGE_SUBSCRIPTION REOPEN (ADR 221). If a suspended instance declines a message, the message's partition closes the
+ * subscription. After the instance is resumed, this command opens the subscription again, so that the element gets the oldest
+ * message that is still buffered.
  */
 import { EMPTY_DOCUMENT, keyToText, NO_KEY } from '@grevy/protocol';
 import { openCommand, send } from '../../behaviours/messages/message-protocol.js';

@@ -1,4 +1,7 @@
-/** SIGNAL TRIGGER_BATCH: a signal reaches a part of the elements that waited when it was broadcast (spec 12 §12.13.2). */
+/**
+ * SIGNAL TRIGGER_BATCH: delivers a signal to one portion of the elements that were waiting for it when it was broadcast (spec 12
+ * §12.13.2).
+ */
 import type { ValueOf } from '@grevy/protocol';
 import { raiseSizeIncident } from '../../behaviours/incidents/oversized-commands.js';
 import {

@@ -8,9 +8,9 @@ import { successorsOf } from '../loops/row-identity.js';
 import { type ChangedView, influenceOn } from './reached-variables.js';
 
 export interface ChangedRow {
-  /** The row before the change, or undefined for a new row. */
+  /** The list item before the change, or undefined for an added item. */
   readonly before: Row | undefined;
-  /** The row after the change, or undefined for a removed row. */
+  /** The list item after the change, or undefined for a removed item. */
   readonly after: Row | undefined;
   /** The parts of the list item that the requested edits affect. */
   readonly parts: readonly Part[];

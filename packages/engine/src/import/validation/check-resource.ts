@@ -26,7 +26,7 @@ import { areDates, isTenantId, keyViolation } from './source-values.js';
 
 type FileEntry = Exclude<ResourceEntry, { readonly type: 'DELETED_VERSION' }>;
 
-/** Ends the validation of a resource with its first finding. */
+/** The error that stops the validation of a resource at the first problem that is found. */
 class ResourceViolation extends Error {
   constructor(
     readonly kind: FindingKind,
@@ -51,7 +51,10 @@ export function keyOfResource({ type, value }: ResourceEntry): Key {
   }
 }
 
-/** Returns the entry completed with its checksum and semantics level, or the findings that reject it. */
+/**
+ * Validates a resource that is being imported. Returns its entry with the fields filled in that a deployment would compute, such
+ * as the checksum. If the resource is invalid, it returns the findings instead.
+ */
 export function checkResource(processing: Processing, entry: ResourceEntry): ResourceEntry | Findings {
   try {
     if (entry.type !== 'DELETED_VERSION') return completedFile(processing, entry);

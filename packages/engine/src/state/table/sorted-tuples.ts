@@ -1,14 +1,11 @@
 /**
- * An ordered set of short number tuples: the structure below every secondary index.
- *
- * Tuples lie in chunks of a typed array each, so a million of them are a few thousand heap objects, and the
- * longest single step is moving one chunk. The first tuples of all chunks lie side by side in the directory,
- * which is what a search reads before it looks into one chunk. Only the directory has to be in memory: a chunk is
- * read back from the checkpoint when it is used.
- *
- * Invariants
- *  1. Tuples are distinct and ascend within a chunk and from chunk to chunk.
- *  2. No chunk is empty, and the directory has its first tuple.
+ * An ordered set of short tuples of numbers, on which every secondary index is built.
+ * The tuples are stored in chunks, each of which is one typed array. A million tuples therefore need only a few thousand heap
+ * objects, and no step moves more than one chunk. An array called the directory has the first tuple of every chunk, and a search
+ * reads it to find the right chunk. Only the directory has to be in memory: a chunk is read from the checkpoint when it is used.
+ * Invariants:
+ * 1. Tuples are distinct, and ascend within a chunk and from chunk to chunk.
+ * 2. No chunk is empty, and the directory has the first tuple of each.
  */
 
 import type { IndexPart, PartChanges, PartReader } from './index-part.js';
@@ -238,9 +235,9 @@ export class SortedTuples implements IndexPart {
   }
 
   /**
-   * Splits a full chunk and returns the size of its left part. Usually it splits in half. If the new tuple goes at the end, more
-   * ascending keys will probably follow, so the left part stays almost full. A few tuples still move right unless this is the
-   * last chunk: a tiny chunk could soon become empty, and deleting a chunk from the middle of the list is expensive.
+   * Splits a full chunk, usually in half, and returns the size of the left part. If the new tuple goes at the end, more ascending
+   * keys will probably follow, so the left part stays almost full. Except in the last chunk, the right part still gets a few
+   * tuples. A tiny chunk could soon become empty, and deleting a chunk from the middle of the list is expensive.
    */
   #split(chunkIndex: number, insertAt: number): number {
     const chunk = this.#chunkAt(chunkIndex);

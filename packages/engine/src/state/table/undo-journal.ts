@@ -23,8 +23,8 @@ export class UndoJournal {
   #depth = 0;
 
   /**
-   * Notes that `target` was changed and holds what is needed to undo that change. `isFirst` tells whether it is
-   * the only change that the target holds.
+   * Notes that `target` has been changed, so that a rollback can ask it to undo the change.
+   * @param isFirst whether this is the target's first change in the current batch
    */
   record(target: Undoable, isFirst: boolean): void {
     this.#steps[this.#depth++] = target;

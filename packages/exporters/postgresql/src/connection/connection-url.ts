@@ -127,8 +127,8 @@ function parametersOf(query: string): (readonly [string, string])[] {
     .filter((parameter) => parameter !== '')
     .map((parameter) => {
       const [, name = '', value = ''] = /^(\w+)=(.*)$/s.exec(parameter) ?? [];
-      // An unescaped `?` in a password makes the rest of the password look like a query, followed by `@host`. So if the query
-      // contains an @, the error does not quote the parameter's name.
+      // A password with an unescaped `?` makes the rest of the password look like a query string, followed by `@host`. So if the
+      // query string contains `@`, the parameter's name may be a part of the password, and the error must not quote it.
       const isNameSafe = name !== '' && !query.includes('@');
       if (name === 'ssl' && value === 'true') return ['sslmode', 'require'];
       if (PARAMETERS.includes(name)) return [name, decoded(value)];

@@ -1,4 +1,7 @@
-/** Counts the tokens that wait at joins, from the elements that have completed. That is safe only outside loops (spec 37 §2 C). */
+/**
+ * Derives the tokens that wait at joining gateways from the elements that have completed before them. The result is reliable only
+ * outside loops (spec 37 §2 C).
+ */
 import type { ElementInstance } from '@grevy/api';
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { groupBy } from '@grevy/protocol/group-by';

@@ -8,8 +8,9 @@ import type { AuditLogTables } from './row.js';
 export const AUDIT_LOG_RESTORING: Restoring<AuditLogTables> = {
   fromState: ONLY_HISTORY,
   olderRows: { auditedToolCalls: HISTORY, auditLog: HISTORY, auditedInstances: HISTORY },
-  // Audit entries expire through their process instance. For an instance that is in neither the older nor the newer database
-  // file, add a row to `auditedInstances` so that its entries still expire. The current time replaces the unknown end time.
+  // Retention removes audit entries together with their process instance. If an instance is in neither the older nor the newer
+  // database file, add a row to `auditedInstances`, so that its entries are still removed. The current time stands in for the
+  // instance's unknown end time.
   trimOlderFile: (older, nowMs) =>
     older.exec(`INSERT OR IGNORE INTO auditedInstances (instance, process, definition, lastMs)
       SELECT a.instance, d.process, d.key, ${nowMs} FROM auditLog a JOIN definitions d ON d.key = a.definition

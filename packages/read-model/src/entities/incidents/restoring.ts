@@ -38,8 +38,8 @@ export const INCIDENT_RESTORING: Restoring<IncidentTables> = {
 };
 
 /**
- * Assigns an incident to its cause (a group of similar incidents) again after the incident's element has changed. This is needed
- * because each cause belongs to one element.
+ * Groups an incident under the right cause after the incident's element has changed. A cause is a group of similar incidents at
+ * one element, so the old cause no longer fits.
  */
 function renewCause(database: Database, key: number): void {
   const insert = `INSERT OR IGNORE INTO main.causes (definition, element, errorType, cause, causeId)

@@ -147,8 +147,8 @@ export interface LeasedJobRow {
 }
 
 /**
- * The condition of the partial index `completedJobs`. The test of `phase` is redundant on purpose: a search that filters only by
- * state does not imply it, so SQLite does not choose this index for such a search.
+ * The SQL condition of the partial index `completedJobs`. The test of `phase` is redundant on purpose. SQLite uses a partial
+ * index only if a query implies its whole condition, so this test keeps searches by state alone from using the index.
  */
 export const IS_COMPLETED_JOB = `state = ${JOB_STATES.indexOf('COMPLETED')} AND phase = ${JobPhase.ENDED}`;
 

@@ -16,8 +16,9 @@ export class CommandSenders {
   }
 
   /**
-   * Returns the client that sent the command behind this record, but only for the command's first message or signal. For later
-   * ones it returns null, because they were sent by processes that the command advanced.
+   * Returns the client that sent this message or signal. One client command can lead to several messages or signals, but only the
+   * first comes from the client. The later ones are sent by processes that the command has advanced, so the result for them is
+   * null.
    */
   take({ sourceRecordPosition }: AnyRecord): string | null {
     const sender = this.#senders.get(sourceRecordPosition) ?? null;

@@ -3,8 +3,8 @@
 export interface SequenceFlowTables {
   readonly takenFlows: TakenFlowRow;
   /**
-   * The sequence flows that were taken after a gap in the history, with one row per log record. When an older read model file is
-   * merged in, these rows prevent counting a record twice that both files have.
+   * The sequence flows that were taken after a gap in the history, with one row per log record. An older database file may later
+   * be merged in to fill the gap. If both files have a record, these rows prevent it from being counted twice.
    */
   readonly flowsAfterGaps: TakenFlowRow;
   readonly flowCounts: FlowCountRow;

@@ -9,7 +9,10 @@ import { hasBlocks, IN_LATER_BLOCKS } from '../../storage/value-blocks.js';
 import type { VariableRow } from './row.js';
 
 export class CurrentBlock {
-  /** The statement that selects the newest block, or undefined for a file without blocks. */
+  /**
+   * The statement that selects the newest block of the index of variable values. It is undefined if that index is not divided
+   * into blocks in this database file.
+   */
   readonly #newest: Statement<{ id: number | null }> | undefined;
   #id = 0;
   /** The number of variables that this database connection has added to the current block of the value index. */

@@ -41,7 +41,8 @@ const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
 
 /**
  * The SQL condition for the variables that are searched: all current variables, and the variable that provides the instance's
- * display name. That may be a local variable of an element that has ended, if the process scope has no display name.
+ * display name. If the process scope has no such variable, the name may come from a local variable, even one of an element that
+ * has ended.
  */
 const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')
   AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (

@@ -68,9 +68,9 @@ export const CASE_ADDRESSES = internalQuery((database, { keys }: KeysQuery) =>
 );
 
 /**
- * Finds the messages of a case: those that its instances have received, and unreceived ones with the same name and correlation
- * key. An empty correlation key does not identify the case, so an unreceived message with such a key counts only if it has the ID
- * of a received message.
+ * Finds the messages of a case (a root instance with its called instances). These are the messages that its instances have
+ * received, and unreceived messages with the same name and correlation key. An empty correlation key does not identify a case. An
+ * unreceived message with an empty key therefore counts only if its message ID equals that of a received message.
  */
 export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQuery) => {
   const distinct = new Set(

@@ -15,7 +15,10 @@ import type { Write } from './variable-owners.js';
 
 export interface FoundEvent extends InstanceEvent {
   readonly variables: readonly FoundVariable[];
-  /** The key of the message or the signal whose sender is the event's actor. */
+  /**
+   * If a message or a signal has caused this history entry, its key. The sender of that message or signal is shown as the entry's
+   * actor.
+   */
   readonly sentKey?: string | undefined;
 }
 

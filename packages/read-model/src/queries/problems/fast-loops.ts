@@ -40,8 +40,8 @@ const CANDIDATES = `SELECT DISTINCT instance, scope, element FROM (
     SELECT 1 FROM elementInstances s WHERE s.key = n.scope AND s.type IN (${typesOf('MULTI_INSTANCE_BODY', 'AD_HOC_SUB_PROCESS')}))`;
 
 /**
- * Selects the element instance with which the loop candidate `c` began its last `FAST_LOOP.rounds` iterations, or null if it has
- * had fewer iterations.
+ * SQL for the start of a suspected loop. `c` is an element that may be repeating. The query counts back `FAST_LOOP.rounds`
+ * instances of that element, and selects the key of the earliest one, or null if there are fewer.
  */
 const FIRST_ROUND = `SELECT key FROM (
     SELECT key, element FROM elementInstances INDEXED BY elementInstancesByScope WHERE instance = c.instance AND scope IS c.scope

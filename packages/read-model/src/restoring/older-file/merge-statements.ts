@@ -40,8 +40,9 @@ export function guessedKeys(table: 'processInstances' | 'elementInstances'): str
 }
 
 /**
- * Removes jobs or user tasks from the current database file if the older file has recorded their end. This applies only to
- * element instances whose outcome is unknown in the current file and known in the older one.
+ * Removes jobs or user tasks from the current database file if the older file, which is being merged into it, has recorded how
+ * they really ended. This applies only if the outcome of their element instance is unknown in the current file and known in the
+ * older one.
  */
 export function removeGuessedWork(database: Database, table: 'jobs' | 'userTasks'): void {
   database.exec(`DELETE FROM main.${table} WHERE elementInstance IN (${guessedKeys('elementInstances')})
@@ -62,9 +63,9 @@ export function updateFromOlder(database: Database, table: string, changes: stri
 export const LACKS_START = 'n.since = 0 AND o.since > 0';
 
 /**
- * Replaces the placeholder element ID `NO_CATCH_EVENT_FOUND` in a table by the element of each row's element instance. The
- * records of an uncaught BPMN error have this placeholder. It stayed in the row if the element instance was unknown because of a
- * gap in the history.
+ * Fills in the element of the rows that still have the placeholder element ID `NO_CATCH_EVENT_FOUND`. The records of an uncaught
+ * BPMN error carry this placeholder, and the real element is taken from the row's element instance. That was not possible earlier
+ * if a gap in the history had hidden the element instance.
  * @returns the keys of the changed rows
  */
 export function nameUnknownElements(

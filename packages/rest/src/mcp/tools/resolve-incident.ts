@@ -18,8 +18,9 @@ const UPDATE_JOB = operationAt('PATCH', '/jobs/{jobKey}');
 const ONE_RETRY = '{"retries":1}' as JsonText;
 
 /**
- * Extracts the job's key from the engine's rejection of a resolution for lack of retries. The read model is not asked instead,
- * because it may lag. It could then show no retries for a job that has just been given some, and those would be overwritten.
+ * Matches the engine's rejection when an incident cannot be resolved because its job has no retries, and captures the job's key.
+ * The read model could not replace this check, because it may lag. It might show no retries for a job that has just been given
+ * some, and the tool would then overwrite them.
  */
 const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 

@@ -1,4 +1,4 @@
-/** The command line of `npm run explore`. */
+/** Parses the command-line options of `npm run explore`. */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';

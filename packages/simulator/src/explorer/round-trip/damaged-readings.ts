@@ -1,7 +1,7 @@
 /**
- * Checks import bundles that were read from deliberately incomplete sources (ADR 217). If such a bundle claims to have an
- * instance exactly, that instance must equal the one in the complete bundle. It must also not need, later on, a resource or a
- * message that the incomplete bundle lacks.
+ * Checks import bundles that were read from deliberately incomplete sources (ADR 217). Such a bundle may mark an instance as
+ * exact, which means that none of its data is missing. An exact instance must equal the same instance in the complete bundle. It
+ * must also never need a resource or a message that the incomplete bundle lacks.
  */
 import { keyOfResource } from '@grevy/engine';
 import {
@@ -34,7 +34,10 @@ const DAMAGES_OF_RECORDS = 12;
 
 export interface DamagedReading {
   readonly exactCount: number;
-  /** Throws a `Violation` if the source's later records show that an exact instance needs something that the bundle lacks. */
+  /**
+   * Throws a `Violation` if the bundle marks an instance as complete (exact), but the source's later records show that the
+   * instance needs something that the bundle lacks.
+   */
   conclude(later: readonly AnyRecord[]): void;
 }
 
@@ -118,8 +121,8 @@ async function judge(
 }
 
 /**
- * Removes from the entries the data that an import is documented to lose, so that the rest can be compared. Such a loss either
- * cannot be detected from the model, or cannot affect the instance.
+ * Removes the data that an import is documented to lose from a bundle's entries, so that the rest can be compared with a complete
+ * bundle. For each of these losses, either the import cannot detect it from the BPMN model, or it cannot affect the instance.
  */
 function comparable(
   entries: readonly InstanceEntry[],

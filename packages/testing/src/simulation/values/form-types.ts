@@ -3,7 +3,7 @@ import { hasRows, optionsOf, propertyOf, type FormField } from '@grevy/forms';
 import type { Domain } from './domain.js';
 
 /**
- * Records the type that each form field declares in the domain of its variable.
+ * Tells the generator of test values which type each variable has, according to the form field that sets the variable.
  * @param fields the fields of one form, in document order
  */
 export function declareFormTypes(variables: Domain, fields: readonly FormField[]): void {

@@ -4,9 +4,9 @@ import { type Marking, type ScopeTokens, waitsAtJoin } from './scope-tokens.js';
 import { closure, forkedFlowsOf, type TokenNode } from './token-node.js';
 
 /**
- * Returns the incoming flows of joins that no token could reach after the migration. A join that was already stuck before the
- * migration is included only if it is certainly deadlocked. The model may leave tokens there on purpose, for example because a
- * terminate end event removes them later.
+ * Returns the sequence flows into joins on which no token could arrive after the migration. If a join was already stuck before
+ * the migration, its flows are included only if it is certainly deadlocked. A model may leave tokens at a join on purpose, for
+ * example because a terminate end event removes them later.
  * @param targetIdOf maps an element id of the source process to its id in the target process
  */
 export function starvedFlows(

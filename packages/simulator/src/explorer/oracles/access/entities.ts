@@ -178,8 +178,8 @@ export class Entities {
         this.#tenantsOfBatches.set(keyToText(event.value.batchOperationKey), event.value.tenantIds);
         return;
       case 'HISTORY_DELETION':
-        // Deletions of messages are not recorded. For a rejected message, `resourceKey` is a log position, which could equal the
-        // key of a process instance and wrongly mark that instance as deleted.
+        // This oracle ignores the deletion of messages. For a rejected message, `resourceKey` is a log position. That number
+        // could equal the key of a process instance, which would then wrongly count as deleted.
         if (event.value.messageType === 'NONE') this.#deletedKeys.add(keyToText(event.value.resourceKey));
         return;
       default:

@@ -161,8 +161,8 @@ export const READ_RULES: Rules = {
     ),
     `POST ${INSTANCE}/incidents/search`,
   ),
-  // The permission is necessary but not sufficient, because the caller also needs the tenant. The second rule therefore leaves
-  // the expected outcome open.
+  // The permission is necessary but not sufficient, because the caller also needs access to the tenant. `() => undefined`
+  // therefore accepts either outcome for a caller who has the permission.
   'GET /grevy/running-versions': all(needs('PROCESS_DEFINITION', READ), () => undefined),
   'GET /grevy/schedules/state': all(
     needs('PROCESS_DEFINITION', READ_DEFINITION, 'processDefinitionId'),

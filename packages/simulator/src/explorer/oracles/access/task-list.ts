@@ -1,6 +1,6 @@
 /**
- * Decides whether the task list could have sent a change, because the rights of requesters and clerks only apply to such changes
- * (ready-roles.md).
+ * Decides whether a request is one that the task list's web page could have sent. The roles `requester` and `clerk` permit only
+ * such requests (ready-roles.md).
  */
 import { keyFromText, NO_KEY } from '@grevy/protocol';
 import type { Json, Product, Request } from '../../product.js';
@@ -25,8 +25,8 @@ const START: Allowed = [
 const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|keptValues|result)$/, onPeople(completes)];
 
 /**
- * For each operation of the task list, the request fields that it may have, and an additional check. Starting a process with
- * variables is not allowed, because no generated model has a start form.
+ * The operations that a task list user may call, each with its allowed request fields and an additional check. A process may not
+ * be started with variables, because only a start form permits them, and no generated model has one.
  */
 const ALLOWED: Readonly<Record<string, Allowed>> = {
   'POST /process-instances': START,
@@ -90,8 +90,9 @@ function onPeople(judge: (people: TaskPeople, context: Context) => Verdict): Jud
 }
 
 /**
- * Whether the task list's page could have sent this request to complete a user task. Returns undefined (undecided) if the task is
- * unassigned, or if the request has variables or a result. The answer then depends on the task's form and listeners.
+ * Whether the task list's web page could have sent this request to complete a user task. Returns undefined if the task is
+ * unassigned, or if the request has variables or a result. Those cases depend on the task's form and listeners, so this oracle
+ * does not judge them.
  */
 function completes({ assignee }: TaskPeople, { rights, fields }: Context): Verdict {
   if (![rights.username, ''].includes(assignee)) return false;

@@ -29,8 +29,9 @@ export function incidentsWithin(scopes: Entity): Check {
 }
 
 /**
- * Builds the check for a search of a user task's variables. `select` gets the visible variables that share one name, innermost
- * scope first, and returns those that the search should find.
+ * Builds the check for a search of a user task's variables.
+ * @param select gets the task's visible variables of one name, from the innermost scope outwards, and returns those that the
+ * search should find
  */
 function variablesOfTask(select: (variables: readonly Item[]) => readonly Item[]): Check {
   return async (operation, inspection) => {
