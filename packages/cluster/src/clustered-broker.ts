@@ -30,8 +30,8 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
   /** A unique ID for this start of the broker, made of letters and digits. */
   readonly member: string;
   /**
-   * Whether NATS sends an alert when a connection in the cluster opens or closes. Without such alerts, the failure detector has
-   * to probe continuously.
+   * Whether the broker gets an alert when a connection in the cluster opens or closes. Without such alerts, its failure detector
+   * has to probe continuously.
    */
   readonly hasAlerts: boolean;
   /** The threads for replicas. If this is undefined, replicas run on the broker's thread. */

@@ -170,8 +170,8 @@ function routesOf(settings: MemberSettings, brokers: number, { accepted, dialled
   const further = [...dialled.keys()].filter((address) => !points.includes(address));
   const urlOf = (address: string): string => {
     const { password, redials } = dialled.get(address) ?? { password: accepted, redials: 0 };
-    // `redials` counts how often the route was to be reconnected. Appending the count changes the route's URL, so the NATS server
-    // replaces the route at its next reload.
+    // `redials` is a counter that is incremented to make the NATS server reconnect this route. Appending it changes the route's
+    // URL, so the server replaces the route at its next reload.
     return `nats://${user}:${password}@${address}${redials === 0 ? '' : `/${redials}`}`;
   };
   const advertised = advertisedAddress(settings);

@@ -36,7 +36,7 @@ export function onAccessEnd(
 
 /**
  * Resolves with the result of a running call, or rejects if the caller loses a right before that. If the caller only gains a
- * right, the call continues, because the client could not safely repeat it.
+ * right, the call is not aborted, because it cannot be repeated.
  */
 export function unlessRevoked<Result>(caller: AccessLifetime, result: Promise<Result>): Promise<Result> {
   if (caller.onAccessChange === undefined) return result;

@@ -130,8 +130,8 @@ function declaredByEvent(event: ValueAt<ExecutableElement, 'event'>): readonly D
 const declaredByLoop = declaredBy<LoopCharacteristics>({
   isSequential: 'mapped',
   inputCollection: expression('INPUT_COLLECTION'),
-  // The input element is a local variable of each inner instance. It is migrated together with that instance, as the rule for
-  // `flowScope` describes.
+  // The input element is a local variable of each inner instance. The rule for `flowScope` therefore declares it, on the inner
+  // activity instead of the loop.
   inputElement: 'applied',
   readsInputOnce: 'applied',
   protectsOutput: 'applied',
