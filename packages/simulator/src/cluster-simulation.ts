@@ -44,7 +44,7 @@ const SLOW_STREAM: StreamFaults = {
 const COMPARISON_MS = 10_000;
 
 export interface ClusterSimulationResult {
-  /** The number of instances whose creation and message were confirmed. */
+  /** The number of instances that were confirmed to a client (see `SimulatedClients.confirmed`). */
   readonly instances: number;
   /** The number of commands in the logs. */
   readonly commands: number;

@@ -11,7 +11,7 @@
  *     f2: gateway -> charge if "=total > 10"
  *
  * Flow nodes get their <incoming> and <outgoing> children from the flows. Attributes without a dot are listed in
- * `writeElement`; what is not known there is a mistake of the test. `definition=cancel` gives an event a definition of a
+ * `XmlWriter`; what is not known there is a mistake of the test. `definition=cancel` gives an event a definition of a
  * kind that the engine does not know. `listeners=start:prepare,end:audit:5` has event type, job type and retries of each.
  * `listenerHeader.audit.level=2` gives the listener with the job type `audit` a header.
  * `embeddedForm=f` on a process gives it the form that a task names by `formKey=camunda-forms:bpmn:f`.

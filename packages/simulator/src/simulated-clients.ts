@@ -72,7 +72,7 @@ interface KeyedStart {
 export class SimulatedClients {
   readonly process: SimulatedProcess;
   readonly gateway: ClusteredGateway;
-  /** The keys of the instances for which the cluster has confirmed both the creation and the publication of their message. */
+  /** The keys of the instances whose creation was confirmed. An order is added only once its message was confirmed too. */
   readonly confirmed: string[] = [];
   /** Keys of jobs whose completion was confirmed. */
   readonly completedJobs: string[] = [];

@@ -3,8 +3,8 @@
  * permissions and capacity, and some disconnect early.
  * Even under faults, a poll must get only permitted jobs, and no more than it asked for. A locked job must reach its poll or be
  * yielded, unless a request has failed.
- * Without faults, a new job must go to a gateway's oldest waiting poll. At a current gateway, it must be activated in the log
- * append that creates it.
+ * Without faults, a new job must go to the oldest of a gateway's waiting polls with the same tenants and permissions. At a
+ * current gateway, it must be activated in the log append that creates it.
  */
 import { openGateway, type GatewayServices, type PolledJob } from '@grevy/gateway';
 import {

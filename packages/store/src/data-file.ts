@@ -1,8 +1,8 @@
 /**
  * Rejects a data file that would crash the process when LMDB reads it.
  *
- * LMDB trusts its memory-mapped file, so a truncated or overwritten file causes a bus error. The file never shrinks, so its last
- * known size is recorded next to it and checked as a lower bound.
+ * LMDB trusts its memory-mapped file, so a truncated or overwritten file causes a bus error. Only a rewrite shrinks the file, so
+ * its last known size is recorded next to it and checked as a lower bound.
  */
 
 import {

@@ -34,8 +34,8 @@ export async function withRateLimitedLogs<Handle extends { stop(): Promise<void>
 
 export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
   const limit = (level: 'warn' | 'error') => (fields: object, message: string) => {
-    // If an exporter's target refuses a record, that record is written to the server's log. Such a line is never suppressed,
-    // because on a server without a data directory it is the only copy of the record.
+    // A partition without a directory for refused records writes them to the server's log. Such a line is never suppressed,
+    // because it is the only copy of the record.
     if (message.includes(REFUSED_RECORD_PREFIX)) return logger[level](fields, message);
     const telling = TELLING_FIELDS.map((name) => textOf(Reflect.get(fields, name)));
     lines.offer([level, message, ...telling].join(' '), (note) => logger[level](fields, message + note));

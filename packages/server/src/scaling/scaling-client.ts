@@ -83,7 +83,7 @@ export class ScalingClient implements ManagedScaling {
     return response;
   }
 
-  /** Returns the brokers to try: the leader of the first partition, and then its followers. */
+  /** Returns the brokers to try: the leader of the first partition, then its followers, and then all other brokers. */
   #brokerIds(): readonly number[] {
     const { requests, bus } = this.options;
     const all = bus.topology()?.brokers.map(({ nodeId }) => nodeId) ?? [];

@@ -44,7 +44,7 @@ export interface ScalingSimulationResult {
   readonly steps: number;
   readonly versions: number;
   readonly crashes: number;
-  /** The number of instances whose creation and message were confirmed. */
+  /** The number of instances that were confirmed to a client (see `SimulatedClients.confirmed`). */
   readonly instances: number;
   /** How many times two replicas reached the same position, so that their states were compared and found equal. */
   readonly compared: number;

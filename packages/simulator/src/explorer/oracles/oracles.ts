@@ -57,5 +57,5 @@ export const ORACLES: readonly CreateOracle[] = [
  */
 export const ROUND_TRIP_ORACLES: readonly CreateOracle[] = [errorsOracle, deadEndsOracle];
 
-/** The oracles for a run with a small message size or loop budget. The other oracles expect that no limit is reached. */
+/** The oracles for a run that tests the message size or the loop budget. The other oracles expect that no limit is reached. */
 export const SIZE_ORACLES: readonly CreateOracle[] = [sizesOracle, replayOracle, deadEndsOracle];

@@ -74,7 +74,7 @@ export function stuckInstancesOracle(product: Product, random: () => number): Or
   return {
     async conclude() {
       await checkList();
-      // The loop below drives instances to their end. It is skipped for half of the scenarios in which no deadlock was reported,
+      // The loop below drives instances to their end. It is skipped for half of the scenarios in which no token waits at a join,
       // so that some running instances are left for the dead-end oracle to check.
       if (claims.length === 0 && random() < 0.5) return;
       const served = new Set<string>();

@@ -50,7 +50,7 @@ export interface RoundTripCounts {
   readonly compared: number;
   readonly inexact: number;
   /**
-   * The number of instances that were imported from a deliberately damaged source, and that the import nevertheless reported as
+   * The number of instances that were read from a deliberately damaged source, and that the import nevertheless reported as
    * exact.
    */
   readonly damaged: number;

@@ -28,7 +28,8 @@ class Shrinking {
   ) {}
 
   /**
-   * Tries to remove all steps that wrote no event. Most steps are like that, so this single run often removes most of a scenario.
+   * Tries to remove the steps that wrote no event, except the last step and those that advance the clock. Most steps write no
+   * event, so this single run often removes most of a scenario.
    */
   async removeReadsAndRejections(): Promise<void> {
     const { effectiveSteps } = this.smallest;

@@ -21,7 +21,8 @@ export class Situation {
     readonly keys: Keys,
     readonly dice: Dice,
     /**
-     * Whether the scenario has many instances and few faults, so that an export followed by an import has much state to compare.
+     * Whether the scenario has many instances, and no restarts or failovers. The scenarios that test imports or limits are like
+     * that.
      */
     readonly isCrowded = false,
   ) {}

@@ -30,8 +30,8 @@ const KEY_SOURCES: Readonly<Record<string, Fits>> = {
 };
 
 /**
- * The read operations to probe. The remaining reads are about the server, or about identity data, which is the same in every
- * scenario.
+ * The read operations to probe. Most of the remaining reads are about the server, or about identity data, which is the same in
+ * every scenario.
  */
 const PROBED = Object.keys(READ_RULES).filter(
   (operation) =>

@@ -31,7 +31,7 @@ const TWIN_SEED = 1;
 const LISTED_DIFFERENCES = 6;
 /**
  * The operations whose request contains a log position, such as the key of an audit entry. Positions differ between the original
- * run and its repetition (the twin), so these requests cannot be repeated.
+ * run and its repetition (the twin), so the responses to these requests are not compared.
  */
 const READS_BY_POSITION = [
   'GET /audit-logs/{auditLogKey}',
