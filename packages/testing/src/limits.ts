@@ -1,8 +1,8 @@
 /** Every bound of the test engine, in one place. */
 
 /**
- * The default number of log records that may be written without the clock advancing. A process that writes more is taken to loop
- * endlessly, and the engine stops instead of filling the memory.
+ * The default number of log records that may be written without the engine becoming idle. A process that writes more is taken to
+ * loop endlessly, and the engine stops instead of filling the memory.
  */
 export const MAX_RECORDS_WITHOUT_REST = 200_000;
 
@@ -47,10 +47,7 @@ export const MAX_SIMULATED_PATHS = 1_000_000;
 /** A path with more steps counts as endless. A loop that ends by chance practically never takes this many. */
 export const MAX_SIMULATED_STEPS = 400;
 
-/**
- * The equivalent of MAX_RECORDS_WITHOUT_REST for simulations: the most records without time passing. It is lower, because a
- * simulation runs many paths.
- */
+/** The equivalent of MAX_RECORDS_WITHOUT_REST for simulations. It is lower, because a simulation runs many paths. */
 export const SIMULATED_RECORDS_WITHOUT_REST = 10_000;
 
 /** A simulation stops after this many endless paths, because each of them takes long. */

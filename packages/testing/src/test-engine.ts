@@ -2,7 +2,7 @@
  * The server's engine inside a unit test, with a clock that the test controls.
  *
  * When a method has resolved, the process instances and the application's workers have done all that they can do at the current
- * time. The engine uses no port, file or thread, unless a test requests a port or `grevy coverage` is collecting.
+ * time. The engine uses no port or thread, and writes no file unless `grevy coverage` is collecting.
  */
 import {
   GrevyClient,
@@ -85,7 +85,7 @@ export class TestEngine {
       const all = [...(files.jobPolicies ?? []), ...commands];
       return Promise.all(all.map((command) => engine.write(command))).then(() => engine);
     };
-    // If no files have to be read, the engine is created synchronously, so that invalid options throw immediately.
+    // Without these two options, the engine is created synchronously, so that invalid options throw immediately.
     return (options.contract ?? options.jobPoliciesFrom) === undefined
       ? open({})
       : readProjectFiles(options).then(open);

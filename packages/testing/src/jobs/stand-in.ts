@@ -49,7 +49,7 @@ export class StandIn<T extends string = string> {
 
   /**
    * Completes the job with these variables.
-   * @param result a business id to assign, or the decision for the job of an ad-hoc sub-process
+   * @param result a business id to assign, or the decision for the job of an ad-hoc sub-process or of a task listener
    */
   complete<Result extends Literal>(
     ...[variables, result]: VariableArguments<

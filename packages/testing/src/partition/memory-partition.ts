@@ -74,7 +74,7 @@ export interface MemoryPartitionOptions {
   jobsAvailable(jobType: string): void;
   /** Called when a native user task may have become ready for a person. */
   userTasksChanged?(): void;
-  /** Sends a command to another partition. It is omitted if there is only one partition. */
+  /** Sends a command to a partition. If this is omitted, the partition receives its own commands. */
   send?(command: SentCommand): void;
   /** Called after records were written and the partition is idle again. */
   changed?(): void;

@@ -65,10 +65,7 @@ export class PartitionBus implements Bus {
     return () => this.#topologyListeners.delete(listener);
   }
 
-  /**
-   * Sends a command. Most commands get their response immediately, so only those that wait for a process instance need a timeout
-   * timer.
-   */
+  /** Sends a command. Most commands get their response immediately, so only the others need a timeout timer. */
   send<V extends ValueType>(request: CommandRequest<V>, timeoutMs: number): Promise<CommandOutcome> {
     const target = this.#target;
     if (target === undefined) {

@@ -51,12 +51,12 @@ export interface EarlyMessage extends SentMessage {
 
 /** Why a path has ended. */
 export type PathEnd =
-  /** No instance is left, or the remaining instances wait for something that never comes on this path. */
+  /** No instance is left. */
   | 'over'
-  /** Nothing can happen on the simulated path any more. */
+  /** Nothing more happens on the simulated path, although an instance is still running. */
   | 'at-rest'
   | 'incident'
-  /** The path has exceeded the step limit. */
+  /** The path has exceeded the step limit, or the engine has thrown an error. */
   | 'endless';
 
 export class SimulatedPath {
