@@ -297,8 +297,8 @@ export const MAX_DOCUMENTS_READ_PER_PAGE = 2_000;
 export const DOCUMENT_READS_IN_FLIGHT = 16;
 
 /**
- * How long a request waits for its erasure to end, and how many documents it deletes itself. A background task deletes the
- * remaining documents.
+ * How long a request waits for its erasure to end, and the maximum number of documents that it deletes itself. If there are more,
+ * it leaves them all to a background task.
  */
 export const ERASURE_WAIT_MS = 5_000;
 export const MAX_DOCUMENTS_ERASED_IN_REQUEST = 200;

@@ -1,6 +1,6 @@
 /**
- * Lists every read model query by name, with its result type. Each query has a file of the same name, which contains its SQL and
- * the code that merges and masks its results.
+ * Lists every read model query by name, with its result type. `run-query.ts` maps each name to the query's definition, which
+ * contains its SQL and the code that merges and masks its results.
  */
 import type {
   CommandLogEntry,

@@ -105,7 +105,7 @@ function removeExpiredInstances(
   return removeInstances(tables, expired.keys) + audited.keys.length;
 }
 
-/** Removes rows that belong to no process instance. @returns whether there may be more */
+/** Removes rows that expire independently of a process instance. @returns whether there may be more */
 function removeExpiredRows(
   { tables }: Projection,
   retention: Retention,

@@ -113,7 +113,7 @@ function beginningOf(pattern: string): { readonly begin: string; readonly isAll:
   };
 }
 
-/** The number that the column `name` has for a variable name; undefined if no variable has ever had that name. */
+/** The number that the column `name` has for a variable name; undefined if the table `names` lacks that name. */
 export function idOfName(database: Database, name: string): number | undefined {
   return database.prepare<Pick<NameRow, 'id'>>('SELECT id FROM names WHERE name = ?').get(name)?.id;
 }

@@ -15,7 +15,7 @@ type ImageRequest =
 /** The requests to a query thread. They are sent only within this process. */
 export type ThreadRequest =
   | Request
-  /** A request that is not interrupted after a time slice, because no other request is waiting for this thread. */
+  /** A request that is repeated on a thread for long queries. It may read any number of rows, and use long statements. */
   | { readonly kind: 'long'; readonly request: Request }
   | ImageRequest
   /** The requests that split a database file into one file per partition. See `restoring/divide-file.ts`. */

@@ -20,7 +20,7 @@ export interface NamedInRequest {
 type Subject = Pick<AuditedChange, 'entityType' | 'kind'>;
 
 interface Collection extends Subject {
-  /** The request properties that identify the entity if the path does not. No other value of a request is copied. */
+  /** The request properties that identify the entity if the path does not. */
   readonly idNames?: readonly string[];
 }
 

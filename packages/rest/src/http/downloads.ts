@@ -42,8 +42,8 @@ export async function sendFile(
 }
 
 /**
- * Builds a `Content-Disposition` header (RFC 6266) with the file name in UTF-8 and an ASCII fallback. Path separators are removed
- * from both.
+ * Builds a `Content-Disposition` header (RFC 6266) with the file name in UTF-8 and an ASCII fallback. Path separators are
+ * replaced in both.
  */
 export function attachment(fileName: string): string {
   const name = fileName.slice(-MAX_DOWNLOAD_NAME_LENGTH).replaceAll(/[\p{Cc}\p{Cs}\p{Bidi_C}/\\]/gu, '_');
