@@ -51,8 +51,8 @@ function sortValueOf(row: Row, field: string): Json {
 }
 
 /**
- * Returns a pagination cursor for each row. Rows can share a key, as the wait states of one element do. A cursor therefore
- * consists of the key and the row's number among the rows with that key.
+ * Returns a pagination cursor for each row. A cursor consists of the key and the row's number among the rows with that key, so it
+ * is unique even if rows share a key.
  */
 function cursorsOf(rows: readonly Row[], key: string): readonly string[] {
   const counts = new Map<Json | undefined, number>();

@@ -7,7 +7,7 @@ import { like } from '@grevy/api/compared-values';
 
 /**
  * Returns one key for each root process instance among the matches: the root's own key if the root matches, or else the key of
- * its first matching called instance.
+ * its first matching called instance. If the filter names a process, every matching instance of that process is returned.
  */
 export function onePerCase(matches: readonly ProcessInstance[], filter: Filter): readonly string[] {
   const chosen = new Map<string, string>();

@@ -101,7 +101,7 @@ function copyReadableTables(damaged: Database, target: string): readonly string[
       const has = (table: string) =>
         damaged.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
       return inTransaction(database, () => {
-        // Damage in the tables of totals is not reported, because the merge estimates lost totals from the other tables.
+        // Damage in the tables of totals is not reported, because they hold only statistics and no history of an instance.
         for (const table of SUM_TABLES.filter(has)) copyTable(damaged, database, table);
         return SAVED_TABLES.filter((table) => has(table) && !copyTable(damaged, database, table));
       });
