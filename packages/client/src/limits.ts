@@ -1,4 +1,4 @@
-/** Every bound and default of the client, in one place. */
+/** The limits and the numeric defaults of the client. */
 
 /** Largest message in either direction, in bytes. */
 export const MAX_MESSAGE_SIZE_BYTES = 4 * 1024 * 1024;

@@ -9,7 +9,7 @@ export const NO_RESPONDERS = 503;
 
 export interface ReceivedMessage {
   readonly bytes: Uint8Array;
-  /** The part of the subject after the subscribed prefix, if the subscription ends with the wildcard `>`. */
+  /** The message's subject, without the prefix of the cluster. */
   readonly subject: string;
   /**
    * Whether this is the notice that a message had no subscriber. The notice arrives on the subject that was passed to `publish`

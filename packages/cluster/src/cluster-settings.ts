@@ -13,7 +13,10 @@ export interface MemberSettings {
     /** The `host:port` that other processes dial, if it differs from the listening address. */
     readonly advertised?: string;
   };
-  /** The secret that all brokers and gateways share. Without a secret, anyone who can reach the internal port can join. */
+  /**
+   * The secret that all brokers and gateways share. With neither a secret nor TLS, anyone who can reach the internal port can
+   * join.
+   */
   readonly secret?: string;
   /** Where `secret` was read from. New content of the file starts a rotation to it. */
   readonly secretFile?: string;

@@ -11,7 +11,7 @@ export interface Candidate {
   readonly description: string;
 }
 
-/** Values of flags and arguments that are known beforehand, by the name of the flag. */
+/** The values of flags that are known beforehand, by the name of the flag. */
 const FLAG_VALUES: ReadonlyMap<string, readonly string[]> = new Map<string, readonly string[]>([
   ['--output', ['human', 'json']],
   ['-o', ['human', 'json']],

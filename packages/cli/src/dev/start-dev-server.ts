@@ -74,8 +74,8 @@ export async function startDevServer(
 }
 
 /**
- * Returns a notice for each user whose stored password differs from the settings. The settings only create users, so a changed
- * password would otherwise lock a program out without explanation.
+ * Returns a notice if the stored password of the application's or the connectors' user differs from the settings. The settings
+ * only create users, so a changed password would otherwise lock a program out without explanation.
  */
 async function passwordNotices(
   { programUsers }: DevSettings,
@@ -98,8 +98,8 @@ async function prepareDevConnectors({ options, server, environment, connectorCre
   if (options.connectors !== true) return undefined;
   const { prepareConnectors } = await import('../connectors/beside-server.js');
   const log: Log = { debug: () => undefined, info: printLine, warn: printLine, error: printLine };
-  // The connectors sign in only with the credentials of the development user. An OAuth client in the environment is not passed
-  // on, because it is meant for the application.
+  // If an initial user may run connectors, they sign in as that user. An OAuth client in the environment is then not passed on,
+  // because it is meant for the application.
   const ofUser = connectorCredentials && {
     ...connectorCredentials,
     ZEEBE_CA_CERTIFICATE_PATH: environment['ZEEBE_CA_CERTIFICATE_PATH'],

@@ -1,4 +1,6 @@
-/** Writes the files of a new project. It overwrites no file, and only adds entries to an existing `package.json`. */
+/**
+ * Writes the files of a new project. An existing `package.json` is merged with the template's, and no other file is overwritten.
+ */
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -40,7 +40,7 @@ export class RestFailure extends CommandFailure {
     message: string,
     readonly status: number,
     override readonly code: string,
-    /** The machine-readable reason, which is set only if a correction was rejected. */
+    /** The machine-readable reason, which is set if a correction or an edit of variables was rejected. */
     readonly reason?: CorrectionReason,
   ) {
     super(message);

@@ -66,8 +66,8 @@ function endOfLine(bytes: Buffer, encoding: TextEncoding): number {
 }
 
 /**
- * Writes one response line to standard output for each line of standard input, in order. An invalid request gets `{"failure":
- * …}`.
+ * Writes one response line to standard output for each non-empty line of standard input, in order. An invalid request gets
+ * `{"failure": …}`.
  * @returns whether every line was a valid request
  */
 export async function answerLines(answer: (line: string) => unknown): Promise<boolean> {

@@ -1,5 +1,5 @@
 /**
- * Tables for terminals: each column is as wide as its longest cell, and no line is longer than the terminal. Table
+ * Tables for terminals: each column is as wide as its longest cell, unless it is narrowed to fit the terminal. Table
  * libraries wrap cells or draw frames, whereas this one has to truncate long texts but never keys. Character widths
  * come from `string-width`, because Unicode changes them every year.
  */

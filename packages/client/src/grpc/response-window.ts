@@ -1,7 +1,10 @@
 /** Computes the flow-control window of a call, which is how many response bytes may be in flight (ADR 28). */
 import { MAX_RESPONSE_WINDOW_BYTES } from '../limits.js';
 
-/** Only the responses of these calls contain variables. Other calls skip the frame that enlarges the window. */
+/**
+ * The responses of these calls may be large, because they contain variables. Other calls skip the frame that enlarges the window,
+ * unless they have a `readAhead` function.
+ */
 const CALLS_WITH_LARGE_RESPONSES: ReadonlySet<string> = new Set([
   'ActivateJobs',
   'CreateProcessInstanceWithResult',

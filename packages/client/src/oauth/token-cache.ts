@@ -33,7 +33,7 @@ export interface AccessToken {
 export class TokenCache {
   readonly #owner: string;
 
-  /** @param grant the values that identify the token request. A cached token is never used for a different grant. */
+  /** @param grant the values that identify the token request. A token that was stored for a different grant is ignored. */
   constructor(
     private readonly file: string,
     grant: readonly (string | undefined)[],

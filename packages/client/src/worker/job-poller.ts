@@ -24,8 +24,8 @@ export class JobPoller {
   #pauseMs: number;
   #resting = new AbortController();
   /**
-   * Whether the last poll returned all the jobs that it asked for, and the worker still has free capacity. If so, the worker
-   * polls again without waiting for its active jobs to drop to `pollThreshold`.
+   * Whether the worker has a job stream, the last poll returned all the jobs that it asked for, and there is still free capacity.
+   * If so, the worker polls again without waiting for its active jobs to drop to `pollThreshold`.
    */
   #isFillingUp = false;
 

@@ -1,7 +1,7 @@
 /**
  * Runs the handlers of a worker's jobs, and reports each outcome to the gateway. Invariants:
- * 1. At most `concurrency` handlers run at once.
- * 2. If a handler throws, or its report is rejected as invalid, the job is failed with one retry less.
+ * 1. At most `concurrency` handlers run at once, plus the extra capacity of the worker.
+ * 2. If a handler throws, or its report is rejected as invalid, the job is failed, as a rule with one retry less.
  * 3. A report that fails for another reason never counts as a failure of the handler.
  */
 import { GatewayError } from '../gateway-error.js';
@@ -91,7 +91,8 @@ export class JobRunner {
       }
       this.#waiting.push(held);
       // A job's lease is first renewed half a lease duration from now. If the job has already used up half of its lease, that
-      // renewal would come too late, and another worker might have the job by then. Such a job's lease is therefore not renewed.
+      // renewal would come too late, and another worker might have the job by then. The periodic renewal of such a job therefore
+      // begins only after its lease has been restarted, just before its handler runs.
       if (ageMs < this.settings.timeoutMs / 2) this.#keepLease(held);
     }
     this.#startHandlers();

@@ -8,7 +8,7 @@ import { isTooLarge } from '../retry-policy.js';
 
 /** Whether the report had no effect because of its content, and not because of the connection or the state of the job. */
 export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolean {
-  // An error that is not a GatewayError means that the request could not be encoded.
+  // An error that is not a GatewayError is taken to mean that the report failed its schema or could not be encoded.
   if (!(error instanceof GatewayError)) return true;
   switch (error.code) {
     case 'INVALID_ARGUMENT':

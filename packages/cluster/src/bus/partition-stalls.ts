@@ -50,8 +50,8 @@ function stallOf(
     leader === undefined
       ? 'it has no leader, as when a majority of its replicas is down or unreachable'
       : `its leader, broker ${leader.nodeId}, cannot commit`;
-  // A stall affects readiness only on a broker with a replica of the partition. If one lost partition made every gateway unready,
-  // a load balancer would cut clients off from the other partitions too.
+  // On its own, such a stall affects readiness only on a broker with a replica of the partition. If one lost partition made every
+  // gateway unready, a load balancer would cut clients off from the other partitions too.
   const hasReplica = heartbeats.some((each) => each.member === member && replicaOn(each) !== undefined);
   return { subject, reason: `waits for its log: ${cause}`, affectsReadiness: hasReplica };
 }

@@ -32,8 +32,8 @@ export function highwayHash(key: Buffer, bytes: Buffer): bigint {
   for (; offset + PACKET_BYTES <= bytes.length; offset += PACKET_BYTES) update(input, offset);
   if (offset < bytes.length) updateWithRemainder(bytes.subarray(offset));
   for (let round = 0; round < 4; round++) {
-    // The XOR with 20 permutes the vector: bit 16 swaps the two halves of the vector, and bit 4 swaps the two halves of each
-    // lane.
+    // The XOR with 20 permutes the vector: the bit of value 16 swaps the two halves of the vector, and the bit of value 4 swaps
+    // the two halves of each lane.
     for (let at = 0; at < PACKET_BYTES; at += 4) packet.setInt32(at, get(V0 + (at ^ 20)), true);
     update(packet, 0);
   }

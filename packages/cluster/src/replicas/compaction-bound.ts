@@ -73,8 +73,8 @@ export class CompactionBound {
 
   #heard({ nodeId, partitions }: NodeHeartbeat): void {
     const heartbeat = partitions.find(({ partitionId }) => partitionId === this.#options.partitionId);
-    // A failed or unhealthy replica does not read the log, so it must not hold back compaction. Its heartbeat is ignored, as if
-    // the replica were down.
+    // A failed replica does not read the log, and neither does an unhealthy follower, so they must not hold back compaction.
+    // Their heartbeats are ignored, as if they were down. A follower that downloads a snapshot still counts.
     if (
       heartbeat === undefined ||
       heartbeat.role === 'failed' ||

@@ -134,7 +134,7 @@ async function formatVariables(key: string, rest: RestClient, width: number): Pr
   ]);
   const rows = pages.flatMap(({ items }) => items);
   const isCut = [active, ...pages].some(({ items, page }) => page.totalItems > items.length);
-  // The value is appended after the table's columns, because one long value would widen the column in every row.
+  // The value is the last column, because one long value would widen that column in every row.
   const table = tableText(
     [
       { title: 'VARIABLE', cell: (row) => row.name },
