@@ -11,7 +11,7 @@ type Table = typeof SETTINGS;
 type FieldOf<S> = S extends { readonly field: infer Field } ? Exclude<Field, undefined> : never;
 type ValueOf<S> = S extends Setting<infer Value> ? Value : never;
 
-/** The type of each setting, keyed by its full path. For example, `gateway.longPolling.timeoutMs` maps to `number`. */
+/** The type of each setting, keyed by the path in its `field`. For example, `gateway.longPolling.timeoutMs` maps to `number`. */
 type Fields = { readonly [Path in keyof Table as FieldOf<Table[Path]>]: ValueOf<Table[Path]> };
 
 type Heads<Path> = Path extends `${infer Head}.${string}` ? Head : Path;

@@ -313,8 +313,7 @@ export class StreamReplica implements Replica {
           await this.#options.disk.quarantine?.(error);
           continue;
         }
-        // Loading the state is retried only if it failed because the log was meanwhile compacted beyond this replica's
-        // checkpoint.
+        // After any other failure, loading is retried only if the log was meanwhile compacted beyond this replica's checkpoint.
         if (this.#closed.signal.aborted || (await this.#state.isWithinLog())) throw error;
       }
     }

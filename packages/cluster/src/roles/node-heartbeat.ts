@@ -39,7 +39,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isBlocked?: true;
   /** Whether the replica's read model cannot be written. */
   readonly isHistoryFailing?: true;
-  /** Whether the replica could lead at once: it is at the end of the log, and its read model has no gap. */
+  /** Whether the replica could lead at once: it keeps up with the log, and its read model has no gap. */
   readonly isCaughtUp?: boolean;
   /** Set only while a change of the cluster adds or removes this replica. */
   readonly change?: 'JOINING' | 'LEAVING';

@@ -252,8 +252,8 @@ export class ReplicatedPartition {
   }
 
   /**
-   * Resolves when this leader has to step down, because the preferred replica should lead or this replica may no longer take part
-   * in the partition. If it is already excluded when it becomes the leader, this resolves at once.
+   * Resolves when this leader has to step down, for example because the preferred replica should lead or this replica may no
+   * longer take part in the partition. If it is already excluded when it becomes the leader, this resolves at once.
    */
   #whenGivingWay(): Promise<void> {
     this.#givesWay = false;

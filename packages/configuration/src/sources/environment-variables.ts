@@ -12,7 +12,10 @@ import { flatName, namesOf } from './spelling.js';
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** The prefixes of variables that are meant for this server. Such a variable gets at least a warning if it matches no setting. */
+/**
+ * The prefixes of variables that are meant for this server. Such a variable gets at least a warning if it matches no setting,
+ * unless it is known to be for another program or selects Spring's profiles or files.
+ */
 const OWN_PREFIXES = [
   ...['ZEEBE_BROKER', 'ZEEBE_GATEWAY', 'CAMUNDA', 'DOCUMENT'],
   ...['SERVER_SSL', 'SERVER_SERVLET', 'MANAGEMENT_SERVER', 'MANAGEMENT_ENDPOINTS', 'MANAGEMENT_SECURITY'],

@@ -60,7 +60,7 @@ const SUPPORTED: NamesByTopic = [
   ['notifications', ['grevy.notifications']],
 ];
 
-/** The configuration sections of each topic. Any unsupported setting within such a section is reported under that topic. */
+/** The configuration sections of each topic. An unsupported setting within such a section belongs to that topic by default. */
 const SECTIONS: NamesByTopic = [
   [
     'security',

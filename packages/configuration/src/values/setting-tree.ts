@@ -20,8 +20,8 @@ export interface TreeSetting {
   readonly topic: Topic | undefined;
   readonly effect: Effect;
   /**
-   * The maximum number of segments in a name below the prefix. If an environment variable has more underscores than that, they
-   * stay part of the last segment.
+   * The maximum number of segments in a name below the prefix. If an environment variable has more parts than that, the extra
+   * parts are joined to the last segment, without their underscores.
    */
   readonly depth: number;
   /** Whether the tree's top-level names are the indexes of a list. If so, an empty list inside an entry counts as given. */

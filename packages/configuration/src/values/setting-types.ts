@@ -171,8 +171,8 @@ export function dataSize<Field extends string = never>(
 }
 
 /**
- * Declares a setting that takes an entity key from another engine, and parses it to the key's counter. Grevy issues only keys
- * with a higher counter.
+ * Declares a setting that takes an entity key from another engine, and parses it to the key's counter plus a safety margin. Grevy
+ * issues only keys with a higher counter.
  */
 export function lowestKey<Field extends string = never>(
   entry: Entry<Field>,
