@@ -1,4 +1,4 @@
-/** The platform's own time, timers and randomness. The only file that reads them. */
+/** The platform's own time, timers and randomness. */
 import type { Runtime, Timer } from '@grevy/protocol';
 
 /** The longest delay that Node.js timers support. With a longer delay, they fire immediately. */

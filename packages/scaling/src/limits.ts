@@ -15,7 +15,9 @@ export const WAIT_LOG_PERIOD_MS = 10_000;
 /** The interval at which the coordinator, between changes, compares one moved partition's streams with the configuration. */
 export const STREAM_CHECK_PERIOD_MS = 10_000;
 
-/** How often a request is planned again when the configuration has changed before the plan was stored. */
+/**
+ * The maximum number of attempts to plan a request. It is planned again if the configuration changes before the plan is stored.
+ */
 export const MAX_PLANNING_ATTEMPTS = 10;
 
 /** The timeout of a command to the first partition while partitions are added. After it, the command is sent again. */

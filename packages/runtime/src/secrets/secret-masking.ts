@@ -1,7 +1,7 @@
 /**
  * Masks secrets for the gateway and the connectors, by two rules (ADR 157). In an error message, every occurrence of a secret is
- * masked. A result is business data, which masking could corrupt. There, the more a credential resembles ordinary text, the fewer
- * of its occurrences are masked.
+ * masked, unless the secret is very short. A result is business data, which masking could corrupt. There, the more a credential
+ * resembles ordinary text, the fewer of its occurrences are masked.
  */
 import { unescape } from 'node:querystring';
 import { MAX_BASIC_USER_CHARACTERS, MIN_MASKED_PART_CHARACTERS, MIN_UNIQUE_CHARACTERS } from '../limits.js';

@@ -1,6 +1,6 @@
 /**
- * Computes the target brokers and counts of a request, and rejects requests that are invalid in any state of the cluster (spec 35
- * §4).
+ * Computes the target brokers and counts of a request, and rejects requests that are invalid no matter which brokers are up (spec
+ * 35 §4).
  */
 import { MAX_PARTITIONS } from '@grevy/protocol';
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';

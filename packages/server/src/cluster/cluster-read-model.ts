@@ -1,6 +1,6 @@
 /**
- * Presents the read models of a cluster's brokers as one. Each partition is queried at its leader, or at another replica while it
- * has no leader.
+ * Presents the read models of a cluster's brokers as one. Each partition is queried at its leader, or at another replica if it
+ * has no leader or the leader cannot answer.
  */
 import type { BrokerRequests } from '@grevy/cluster';
 import { noReadModel } from '@grevy/gateway';

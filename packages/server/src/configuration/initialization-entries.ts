@@ -116,7 +116,7 @@ function entriesOf(
     const place = placeOf(prefix + name);
     const entries = place && lists.get(place.list);
     if (place === undefined || entries === undefined) {
-      // An unknown setting with an empty value is normally ignored, but not in the assignments of built-in roles. If `processes`
+      // An unknown setting with an empty value is normally ignored, but not below `grevy.security.readyRoles`. If `processes`
       // were misspelled there, ignoring it would grant the role for all processes.
       if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;

@@ -46,7 +46,7 @@ export interface LoadedConfiguration {
   readonly log: LogSettings;
   /** The value of `grevy.compatibility`, and where it comes from. */
   readonly compatibility: { readonly version: string; readonly origin: string };
-  /** Warnings for the user about settings that have no effect. */
+  /** Warnings for the user, for example about settings that have no effect. */
   readonly notices: readonly string[];
   /** Every setting with its value and origin, secrets masked. */
   readonly effective: readonly EffectiveSetting[];
@@ -54,7 +54,7 @@ export interface LoadedConfiguration {
 
 /**
  * Reads all sources of settings, and returns the server's options.
- * @throws ConfigurationError with every problem that stops the start
+ * @throws ConfigurationError if the settings are invalid
  */
 export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   const { configuration, notices } = readConfiguration(sources);

@@ -41,7 +41,7 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
    */
   rest: 'kept',
   /**
-   * These parts run as usual in a restored copy, because the copy never shares brokers with the original cluster. A restore
+   * The cluster runs as usual in a restored copy, because the copy never shares brokers with the original cluster. A restore
    * refuses to use NATS streams that already hold other records.
    */
   cluster: 'kept',
