@@ -1,4 +1,4 @@
-/** All limits of the engine. Each comment says what happens when the limit is reached. */
+/** The limits of the engine. */
 
 export interface EngineLimits {
   /**
@@ -7,8 +7,8 @@ export interface EngineLimits {
    */
   readonly maxCommandsInBatch: number;
   /**
-   * Upper bound of one batch in bytes (spec 10 §1.2.2). A batch that exceeds it is rolled back and split;
-   * a single command that exceeds it is rejected with EXCEEDED_BATCH_RECORD_SIZE or raises an incident.
+   * Upper bound of one batch in bytes (spec 10 §1.2.2). A batch that exceeds it is rolled back and split. A single command that
+   * exceeds it is retried as a compact batch, is rejected with EXCEEDED_BATCH_RECORD_SIZE, or raises an incident.
    */
   readonly maxBatchBytes: number;
   /** The maximum depth of called processes below a root instance. A deeper call activity gets an incident (spec 30 §7.4). */

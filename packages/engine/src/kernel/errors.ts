@@ -1,4 +1,4 @@
-/** Errors that end a batch. They never leave the engine: Engine.process turns them into records (spec 10 §1.5). */
+/** Errors that end a batch or a replay. `Engine.process` turns the errors of a batch into records (spec 10 §1.5). */
 import { upgradeNotFinishedMessage } from '@grevy/protocol';
 
 /** The records of one batch do not fit the maximum batch size (spec 10 §1.2.2). */

@@ -1,4 +1,4 @@
-/** The open job streams, as the engine sees them: it asks for one when a job is created (spec 13 §5). */
+/** The open job streams, as the engine sees them: it asks for one when a job becomes available (spec 13 §5). */
 
 export interface OpenJobStream {
   readonly streamId: number;

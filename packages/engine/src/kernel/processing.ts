@@ -125,7 +125,7 @@ export class Processing {
     return { ...this.feelRuntime, nowMs: this.environment.systemTimeMs?.() ?? this.now };
   }
 
-  /** The batch's one timestamp (epoch ms); also the clock of everything that is evaluated in it. */
+  /** The batch's one timestamp (epoch ms), which is also the clock of its expressions. */
   get now(): number {
     return this.batch.timestamp;
   }

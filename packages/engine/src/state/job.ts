@@ -22,7 +22,7 @@ export const NO_POLICY_STATE: JobPolicyState = jobPolicyState.create({});
 
 export const job = object((field) => ({
   state: field.enumeration(JOB_STATES),
-  /** Whether the job has failed with retries left. It becomes activatable again at `value.recurringTime`. */
+  /** Whether the job has failed with retries left and a backoff. It becomes activatable again at `value.recurringTime`. */
   backingOff: field.boolean(false),
   value: field.object(VALUE_TYPES.JOB.value),
   policyState: field.object(jobPolicyState, NO_POLICY_STATE, STORED_ONLY_SINCE_1_1),

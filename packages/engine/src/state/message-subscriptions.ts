@@ -133,8 +133,8 @@ export class MessageSubscriptions {
   }
 
   /**
-   * Returns the subscriptions to which a message has been sent and not acknowledged yet. It returns one for each process, message
-   * name and kind of BPMN event.
+   * Returns the subscriptions whose acknowledgement of a message is still awaited from another partition. It returns one for each
+   * process, message name and value of `interrupting`.
    */
   inFlight(address: QueueAddress): readonly MessageSubscription[] {
     return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.#get(key) ?? []);

@@ -68,7 +68,8 @@ async function extendIndices(preparation: ServerPreparation, valueType: ValueTyp
   try {
     await putAcknowledged(preparation, 'add fields to existing indices', path, mapping);
   } catch (error) {
-    // Two refusals are tolerated: no index exists yet (404), or an index already has these fields with other types.
+    // Three refusals are tolerated: an index already has these fields with other types (400), the user lacks the permission
+    // (403), or no index exists yet (404).
     const { cause } = error instanceof Error ? error : { cause: undefined };
     if (!(cause instanceof HttpStatusError) || !FINAL_REFUSALS.has(cause.status)) throw error;
     if (cause.status !== 404) logger.warn(messageOf(error));

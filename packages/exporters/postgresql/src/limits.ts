@@ -61,8 +61,8 @@ export const THREAD_RESTART_PAUSE_MS = 5_000;
 export const YOUNG_GENERATION_MB = 8;
 
 /**
- * While the whole read model is being copied to PostgreSQL, each transaction copies this many entities in addition to the recent
- * changes.
+ * While the whole read model is being copied to PostgreSQL, each transaction copies up to this many entities of each table, in
+ * addition to the recent changes.
  */
 export const COPIED_KEYS_PER_STEP = 10_000;
 

@@ -5,7 +5,7 @@
  * reads it to find the right chunk. Only the directory has to be in memory: a chunk is read from the checkpoint when it is used.
  * Invariants:
  * 1. Tuples are distinct, and ascend within a chunk and from chunk to chunk.
- * 2. No chunk is empty, and the directory has the first tuple of each.
+ * 2. Unless the whole set is empty, no chunk is empty, and the directory has the first tuple of each.
  */
 
 import type { IndexPart, PartChanges, PartReader } from './index-part.js';

@@ -118,9 +118,9 @@ export class Lineage {
   }
 
   /**
-   * Returns whether the PostgreSQL schema belongs to this installation, in the case that the local read model has no installation
-   * id to compare. That case arises if the read model is new, comes from a backup older than the export, or has only ever been on
-   * a follower.
+   * Returns whether the PostgreSQL schema belongs to this installation, although the local read model does not have the schema's
+   * installation id. The id is missing if the read model is new, comes from a backup older than the export, or has only ever been
+   * on a follower.
    */
   async #recognizes(connection: Connection, installation: string): Promise<boolean> {
     if (await this.#sharesInstance(connection)) return true;

@@ -19,7 +19,7 @@ export interface PartitionStatus {
 }
 
 export interface StoredStatus extends PartitionStatus {
-  /** The last time at which a leader's exporter has written this row. Every transaction of the exporter updates it. */
+  /** The last time at which a leader's exporter has written this row. */
   readonly checkedAt: string;
   /** The time since `checkedAt`, by PostgreSQL's clock. */
   readonly silenceMs: number;
