@@ -1,5 +1,6 @@
 /**
- * The bus of a standalone gateway. It reaches the broker over a channel to another thread, process or machine.
+ * The bus of a gateway that runs apart from its broker. It reaches the broker over a channel to another thread, process or
+ * machine.
  * Invariant: the topology is the same object until it changes. It is undefined before the broker has sent it, and after the
  * channel has closed.
  */

@@ -24,7 +24,7 @@ export interface ServerConnectionOptions {
   readonly onAgreed?: () => void;
   readonly onPing?: () => void;
   readonly onSettings?: () => void;
-  /** Is called when the client has reset an open stream. */
+  /** Is called when the client has reset an open stream, or has caused the server to reset it. */
   readonly onReset?: () => void;
 }
 

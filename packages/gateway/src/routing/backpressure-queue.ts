@@ -43,8 +43,8 @@ export class BackpressureQueue {
   readonly #fresh = new Map<Wake, number>();
   #isProbeScheduled = false;
   /**
-   * When a command was last rejected although the partition was responding: because the queue was too long (`#overflowAtMs`), or
-   * because the command had waited too long (`#expiredAtMs`).
+   * When a command was last rejected although the partition was responding, because the queue was too long or the command had
+   * waited too long.
    */
   #overflowAtMs = -Infinity;
   #expiredAtMs = -Infinity;

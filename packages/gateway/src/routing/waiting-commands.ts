@@ -89,8 +89,8 @@ export class WaitingCommands {
   }
 
   /**
-   * Call this when a partition has responded to a command, and so may have capacity again. It wakes one command that waits in the
-   * queue for this partition and `flow`.
+   * Call this when a partition has responded to a command, and so may have capacity again. It notifies the queue for this
+   * partition and `flow`, which retries a waiting command.
    */
   answered(partitionId: number, flow: Flow): void {
     this.find(partitionId, flow)?.answered();

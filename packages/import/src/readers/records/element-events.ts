@@ -159,9 +159,9 @@ function addTokens(scope: RunningElement | undefined, sequenceFlowId: string, ad
 }
 
 /**
- * Drops the tokens that wait at the joining gateways of a scope.
- * @param model if given, the tokens at parallel gateways are kept. Pass it if a client has activated an interrupting event
- * sub-process in the scope, because those tokens can then still move.
+ * Drops the tokens on the sequence flows of a scope.
+ * @param model if given, the tokens at parallel gateways are kept, unless the process has an inclusive join. They can move again
+ * if a client has activated the interrupting event sub-process.
  */
 function dropTokens(scope: RunningElement, model?: ExecutableProcess): void {
   for (const { sequenceFlowId } of entriesOfType(scope, 'WAITING_TOKENS')) {

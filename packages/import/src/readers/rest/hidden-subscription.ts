@@ -8,8 +8,8 @@ import { entriesOfType } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
 /**
- * The source's search API shows only one message subscription per element. This derives the subscription of a further catch event
- * from the model. Returns undefined if that is impossible, or if the visible subscription has the same message name.
+ * The search API of Camunda 8.8 shows only one message subscription per element. This derives the subscription of a further catch
+ * event from the model. Returns undefined if that is impossible, or if the visible subscription has the same message name.
  */
 export function hiddenSubscription(
   searched: SearchedElement,

@@ -10,7 +10,7 @@ import type { ReleaseForecast } from './release-forecast.js';
 export interface FindingGroup extends Pick<Finding, 'kind' | 'verdict' | 'remedy'> {
   /** The first few distinct messages of the group's findings. */
   readonly reasons: readonly string[];
-  /** The affected keys, for use with `--skip`. Findings about the source or the server have no keys. */
+  /** The affected keys, for use with `--skip`. Findings about the source or the server as a whole have no keys. */
   readonly keys: readonly string[];
   readonly isAccepted: boolean;
 }

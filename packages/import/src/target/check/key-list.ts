@@ -1,6 +1,6 @@
 /**
- * A compact set for all keys in an import bundle's process instances, at eight bytes per key. A `Set` would need five times as
- * much memory, and holds only 16 million entries.
+ * A compact set for the keys of an import bundle's root instances, at eight bytes per key. A `Set` would need five times as much
+ * memory, and holds only 16 million entries.
  */
 import type { Key } from '@grevy/protocol';
 
