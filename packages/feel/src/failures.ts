@@ -1,6 +1,6 @@
 /**
- * The errors that abort a whole evaluation. They are thrown inside the package, and expression.ts turns them into `{ ok: false
- * }`, so callers never see an exception.
+ * The errors that abort a whole evaluation. They are thrown inside the package, and expression.ts turns them into a result with
+ * `ok: false`, so that `evaluate` does not throw them.
  */
 
 /**

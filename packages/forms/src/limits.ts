@@ -33,7 +33,8 @@ export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /**
  * When a user submits a list with masked values, those values are restored from the stored list. Each submitted item is matched
- * with a stored item by its unchanged fields. A field value that occurs in more than this many items is not used for matching.
+ * with a stored item by its unchanged fields. An edited item is not matched if even its rarest unchanged value occurs in more
+ * than this many items.
  */
 export const MAX_COMPARED_ROWS = 1_000;
 

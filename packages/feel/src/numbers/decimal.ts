@@ -283,8 +283,8 @@ export class Decimal {
   }
 
   /**
-   * Returns a key that is the same for equal numbers. Integers up to 2^53 are written plainly, and other numbers without trailing
-   * zeros.
+   * Returns a key that is the same for equal numbers. An integer is written plainly unless it ends in more than 34 zeros. Other
+   * numbers are written with an exponent, and without trailing zeros.
    */
   keyText(): string {
     const { unscaled, scale } = this.#stripZeros(-MAX_SCALE);

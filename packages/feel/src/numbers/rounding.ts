@@ -14,8 +14,8 @@ export const ROUNDING_MODES = [
 export type RoundingMode = (typeof ROUNDING_MODES)[number];
 
 /**
- * Divides by a positive divisor and rounds to an integer. The mode UNNECESSARY truncates, so callers use it only for exact
- * quotients.
+ * Divides by a positive divisor and rounds to an integer. The mode UNNECESSARY truncates instead of failing, so the caller has to
+ * check that the quotient is exact.
  */
 export function roundQuotient(dividend: bigint, divisor: bigint, mode: RoundingMode): bigint {
   const quotient = dividend / divisor;

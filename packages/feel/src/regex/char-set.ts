@@ -27,7 +27,7 @@ export class CharSet {
     private readonly weight = 1,
   ) {}
 
-  /** Returns the cost of testing whether the set contains a code point, in evaluation steps. */
+  /** Returns the cost of testing whether the set contains a code point, in steps of the search. */
   costOf(codePoint: number): number {
     return codePoint < REMEMBERED ? 1 : this.weight;
   }

@@ -271,10 +271,7 @@ export class Matcher {
     return true;
   }
 
-  /**
-   * Consumes a line break. `\r
-   * ` counts as one, and is split only if the rest of the pattern does not match otherwise.
-   */
+  /** Consumes a line break. CR LF counts as one, and is split only if the rest of the pattern does not match otherwise. */
   #takeLineBreak(next: number): boolean {
     const unit = this.text.charCodeAt(this.#position);
     const isLineBreak = (unit >= 0x0a && unit <= 0x0d) || unit === 0x85 || unit === 0x2028 || unit === 0x2029;

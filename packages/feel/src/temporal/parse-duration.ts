@@ -41,7 +41,7 @@ export function parseDuration(text: string): FeelDuration | UnparsableText {
 }
 
 /**
- * Parses the constant `duration("…")`. It also accepts plus signs and, for days and time, lower-case letters.
+ * Parses the constant `duration("…")`. For days and time, it also accepts plus signs and lower-case letters.
  *
  * @throws TemporalRangeError if the number of years does not fit in 32 bits.
  */

@@ -64,7 +64,8 @@ function durationPlusPoint(
 }
 
 /**
- * Returns the duration between two values of the same kind. Times with offsets are compared in UTC, without wrapping at midnight.
+ * Returns the duration between two values of the same kind. Times with offsets are compared in UTC, without wrapping at midnight,
+ * and their difference is never negative.
  */
 function durationBetween(end: Temporal, start: Temporal): DaysTimeDuration | undefined {
   if (end instanceof FeelDate && start instanceof FeelDate) {

@@ -29,8 +29,8 @@ export function isTemporal(value: unknown): value is Temporal {
 }
 
 /**
- * Returns the text that is stored in a variable (spec 14 §12). It has the `java.time` format, except that a time with a zone has
- * the FEEL format.
+ * Returns the text that is stored in a variable (spec 14 §12). It has the `java.time` format, except that a time with an offset
+ * or a zone has the FEEL format.
  */
 export function variableText(value: Temporal): string {
   return value.kind === 'time' ? value.feelText() : value.isoText();

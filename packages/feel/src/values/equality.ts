@@ -21,7 +21,7 @@ export interface EqualityContext {
 
 const UNBOUNDED: Work = { spend: () => undefined };
 
-/** Implements `=`. Null and errors equal only null. Returns null for values of different kinds. */
+/** Implements `=`. An error counts as null, and null equals only null. Returns null for other values of different kinds. */
 export function equal(
   left: FeelValue,
   right: FeelValue,
