@@ -17,8 +17,8 @@ export const LOG_START: LogCursor = { position: 0, epoch: 0, batchNumber: 0, has
 
 /** Returns the start cursor of an empty log that begins at `firstPosition`. The earlier records are covered by a checkpoint. */
 export function logStartAt(firstPosition: number): LogCursor {
-  // Batch number 1 is reserved for a log that begins at position 1. A log that begins later acts as if batch 1 had been written,
-  // so its first batch gets number 2.
+  // In a stream, batch number 1 is reserved for a log that begins at position 1. A log that begins later acts as if batch 1 had
+  // been written, so its first batch gets number 2.
   return firstPosition === 1 ? LOG_START : { ...LOG_START, position: firstPosition - 1, batchNumber: 1 };
 }
 

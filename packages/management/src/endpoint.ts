@@ -23,8 +23,8 @@ export interface Endpoint {
   /** The endpoint's path, such as `/actuator/clock`. The endpoint also handles all paths below it. */
   readonly path: string;
   /**
-   * Whether probes or scrapers call the endpoint. They need no token and may use any host name, so the endpoint must be
-   * read-only.
+   * Whether probes or scrapers call the endpoint. They need no token, and their host name is checked less strictly, so the
+   * endpoint must be read-only.
    */
   readonly isMonitoring?: true;
   /** The HTTP methods that the endpoint accepts. */

@@ -1,4 +1,4 @@
-/** The interface of a broker that the management endpoints use. A standalone gateway has no broker. */
+/** The interface of a broker that the management endpoints use. A standalone gateway implements it without partitions. */
 import type {
   ClockValue,
   ClusterTopology,

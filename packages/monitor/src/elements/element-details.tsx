@@ -84,7 +84,7 @@ interface RunProps {
   /** The jobs of this element instance, including the jobs of its listeners. */
   readonly jobs: readonly Job[];
   readonly task: UserTask | undefined;
-  /** The local variables of this element instance, which its input mappings have created. */
+  /** The local variables of this element instance, such as those of its input mappings. */
   readonly variables: readonly Variable[];
 }
 
