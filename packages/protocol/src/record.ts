@@ -22,7 +22,9 @@ export interface Sender {
 
 /** A record of one value type. */
 export interface RecordOf<V extends ValueType> {
-  /** The position in the partition's log. Positions start at 1 and have no gaps. */
+  /**
+   * The position in the partition's log. Positions start at 1 and are consecutive, but may jump ahead after a restore (ADR 76).
+   */
   readonly position: number;
   /** Position of the log command whose processing wrote this record; -1 if none did. */
   readonly sourceRecordPosition: number;

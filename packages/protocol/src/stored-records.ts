@@ -178,7 +178,7 @@ interface BatchJson {
   readonly kinds: StoredRecords['kinds'];
   /** The prepared JSON of each record; undefined for records whose value type is not in demand. */
   readonly records: readonly (JsonRecord | undefined)[];
-  /** The JSON of all record values in the batch, as UTF-8. */
+  /** The prepared JSON of the record values in the batch, as UTF-8. */
   readonly bytes: Uint8Array;
   /**
    * The indexes of the records that the exporter's record format might omit, wholly or partly. The field is undefined if there

@@ -416,7 +416,7 @@ export const VALUE_TYPES = {
     owner: 'none',
     consumers: ['read model'],
   },
-  /** The following value types are from later versions of Zeebe (spec 03 §12). */
+  /** Most of the following value types are from later versions of Zeebe (spec 03 §12), or are Grevy's own. */
   PROCESS_INSTANCE_MIGRATION: {
     id: 38,
     value: processInstanceMigration,

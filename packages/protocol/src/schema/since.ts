@@ -68,7 +68,7 @@ export const SINCE_8_10: Since = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10, 
  */
 export const SHOWN_SINCE_8_9: Since = { featureLevel: FEATURE_LEVELS.INITIAL, recordFormat: '8.9' };
 
-/** Marks the records and fields that only the engine reads. */
+/** Marks the records and fields that are stored, but that no record format shows. */
 export const STORED_ONLY = storedOnlySince(FEATURE_LEVELS.INITIAL);
 export const STORED_ONLY_SINCE_8_9 = storedOnlySince(FEATURE_LEVELS.ENGINE_OF_8_9);
 export const STORED_ONLY_SINCE_HARDENING = storedOnlySince(FEATURE_LEVELS.HARDENING);

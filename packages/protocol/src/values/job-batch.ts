@@ -42,7 +42,7 @@ export const jobBatch = object((field) => ({
   withLease: field.boolean(false, STORED_ONLY_SINCE_8_10),
   /**
    * How to treat a job on its last attempt, which gets an incident if it times out again (spec 38 §2). `ALONE` activates it in a
-   * batch of its own, and `SKIPPED` leaves it out. `MIXED` treats it like any other job, and is used only by older gateways.
+   * batch of its own, and `SKIPPED` leaves it out. `MIXED` treats it like any other job.
    */
   lastAttempts: field.enumeration(['MIXED', 'ALONE', 'SKIPPED'] as const, 'MIXED', STORED_ONLY_SINCE_1_2),
   /** Whether the batch consists of a single job on its last attempt, whose next timeout raises an incident. */

@@ -121,7 +121,7 @@ export const jobIntents = {
   RECURRED_AFTER_BACKOFF: event(14),
   YIELD: banningCommand(15),
   YIELDED: event(16),
-  /** Zeebe added this intent and the following ones after 8.3 (spec 03 §12). */
+  /** The intents from here on do not exist in Zeebe 8.3 (spec 03 §12). */
   UPDATE_TIMEOUT: command(17),
   TIMEOUT_UPDATED: event(18),
   MIGRATED: event(19),

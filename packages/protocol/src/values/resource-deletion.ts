@@ -1,4 +1,7 @@
-/** RESOURCE_DELETION (spec 03 §8.6): deletion of a process definition or a decision requirements graph. */
+/**
+ * RESOURCE_DELETION (spec 03 §8.6): deletion of a process definition, a decision requirements graph, a form or another deployed
+ * file.
+ */
 import { DEFAULT_TENANT_JSON } from '../enums.js';
 import { NO_KEY } from '../key.js';
 import { command, event } from '../schema/intents.js';
@@ -7,7 +10,7 @@ import { STORED_ONLY_SINCE_1_1, STORED_ONLY_SINCE_8_10 } from '../schema/since.j
 
 export const resourceDeletion = object(
   (field) => ({
-    /** Key of the process definition or of the decision requirements graph. */
+    /** The key of the resource to delete. */
     resourceKey: field.key(),
     /**
      * Whether a process definition may be deleted while its running instances finish (drain). Otherwise running instances cause a

@@ -33,7 +33,7 @@ export type VariableValue = Infer<typeof variable>;
 export const variableIntents = {
   CREATED: event(0),
   UPDATED: event(1),
-  /** The following intents are from later versions of Zeebe (spec 03 §12). */
+  /** Zeebe added this intent after 8.3 (spec 03 §12). */
   MIGRATED: event(2),
   /**
    * An item of a long output collection has changed. Exporters get LIST_UPDATED and ITEM_UPDATED as UPDATED with the whole value

@@ -1,6 +1,6 @@
 /**
- * Adds an entry to a partition's change feed whenever the projection writes to the database, in the same transaction. If the feed
- * is off, only gaps in the log's positions are recorded.
+ * Adds an entry to a partition's change feed whenever the projection writes to the database, in the same transaction. While the
+ * feed is off, changed rows are not recorded, but deletions and jumps in the log's positions are.
  */
 import { type Key, makeKey, partitionOfKey, type RecordOf } from '@grevy/protocol';
 import type { Tables } from '../projection/tables.js';

@@ -46,7 +46,7 @@ export interface AuditRow {
   readonly awaitedType: string | null;
   readonly actor: number | null;
   readonly tenantId: string | null;
-  /** The key of the entity. It is a string for identity data, which has ids instead of keys. */
+  /** The key of the entity, or the ID or name of an entity that has no key, such as a user. */
   readonly entityKey: number | string | null;
   readonly instance: number | null;
   /** The key of the process definition, or null if the instance is unknown. */
@@ -59,12 +59,12 @@ export interface AuditRow {
   readonly deployment: number | null;
   readonly batch: number | null;
   readonly batchType: string | null;
-  /** The name of a variable or a resource, or why the command has failed. */
+  /** Details, such as the name of a variable or a resource, or why the command has failed. */
   readonly description: string | null;
   readonly userTask: number | null;
   /** The assignee of a user task, the member of a group, role or tenant, or the owner of an authorization. */
   readonly assignee: string | null;
-  /** The type of `assignee`, or null if the entry is about a user task. */
+  /** The type of `assignee`. It is null if the assignee is the user to whom a task was assigned. */
   readonly assigneeType: string | null;
 }
 

@@ -17,9 +17,9 @@ const TENANT_OF_RESOURCE = `
     UNION ALL SELECT key, tenantId FROM linkedResources) WHERE key = ?`;
 
 /**
- * Returns the process instance and the tenant under which the command log lists a command. If the command's target does not exist
- * or belongs to another tenant, the command is listed under the sender's tenant, without an instance. This hides the sender's
- * name from the other tenant, and the target's instance from the sender.
+ * Returns the process instance and the tenant under which the command log lists a command. A command whose target is unknown is
+ * listed under the sender's tenant. So is a command whose target belongs to another tenant, and it gets no instance. This hides
+ * the sender's name from the other tenant, and the target's instance from the sender.
  */
 export function placeOf(tables: Tables, command: AnyRecord): CommandPlace {
   const { authorizedTenants } = command;

@@ -10,8 +10,8 @@ export const COMMAND_RETENTION: TableRules<CommandTables> = {
     partition: 'partition',
     ofInstance: `instance ${IN_INSTANCES}`,
     trimmed: 'instance = ?1 AND +sentMs < ?2',
-    // A command without a process instance expires by its own age. Such commands exist because a rejected command may refer to an
-    // instance that has never existed.
+    // A command without a process instance expires by its own age. This includes a rejected command that refers to an instance
+    // that has never existed.
     expired: 'sentMs < ?1 AND NOT EXISTS (SELECT 1 FROM processInstances i WHERE i.key = commands.instance)',
   },
 };

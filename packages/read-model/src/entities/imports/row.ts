@@ -5,8 +5,8 @@ export interface ImportTables {
 }
 
 /**
- * The history of an imported call hierarchy arrives in parts. This row holds one part until all have arrived, and searches do not
- * see it.
+ * An imported call hierarchy may arrive in several parts. This row holds one part until all have arrived, and searches do not see
+ * it.
  */
 export interface ImportPartRow {
   readonly root: number;

@@ -17,7 +17,7 @@ export interface FormRow {
   readonly isDeleted: number;
 }
 
-/** An RPA script. */
+/** A deployed file that tasks link to, such as an RPA script. */
 export interface LinkedResourceRow {
   readonly key: number;
   readonly resourceId: string;
@@ -28,7 +28,7 @@ export interface LinkedResourceRow {
   readonly isDeleted: number;
 }
 
-/** Records which deployment has created an RPA script. */
+/** Records which deployment has created a row of `linkedResources`. */
 export interface ResourceDeploymentRow {
   readonly key: number;
   readonly deployment: number;

@@ -7,7 +7,7 @@ import type { Database, Statement } from '../../storage/sqlite.js';
 export interface JoinModel {
   /** The ids of all flows into a gateway, by the id of the gateway. Both are ids in the table `elements`. */
   readonly flowsInto: ReadonlyMap<number, readonly number[]>;
-  /** Maps the ID of each sequence flow that leads into a parallel or inclusive gateway to that gateway's ID. */
+  /** Maps the ID of each sequence flow that leads into a joining parallel or inclusive gateway to that gateway's ID. */
   readonly gatewayBehind: ReadonlyMap<number, number>;
 }
 

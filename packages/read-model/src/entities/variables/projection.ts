@@ -13,9 +13,9 @@ import { Writers } from './writers.js';
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
 /**
- * SQL that preserves a variable's large old value when it is overwritten. The value is kept only if a user task ended with it, or
- * if a person submitted it to start the instance. `?1` is the variable, `?2` its instance, `?3` and `?4` the log positions
- * between which the value was current, and `?5` the time of the overwrite.
+ * SQL that preserves a variable's large old value when it is overwritten. The value is kept if a user task ended with it, if the
+ * instance has too many user tasks to check that, or if a person submitted it to start the instance. `?1` is the variable, `?2`
+ * its instance, `?3` and `?4` the log positions between which the value was current, and `?5` the time of the overwrite.
  */
 const KEEP_SUBMITTED_VALUE = `
   INSERT OR IGNORE INTO largeFormerValues (variable, since, value)

@@ -43,7 +43,7 @@ export const VARIABLES_TABLE: TableDescription<VariableRow> = {
   isFinished: ({ isTruncated }) => isTruncated === 1,
 };
 
-/** A local variable that a migration has removed, because the new definition lacks its input mapping. */
+/** A removed variable. Either an edit has removed it, or a migration has because the new definition lacks its input mapping. */
 export interface DroppedInputRow {
   readonly variable: number;
   readonly instance: number;

@@ -49,8 +49,8 @@ export function writtenValuesOf(
 }
 
 /**
- * If an instance was created by restarting another one, returns those variable values of the original instance that the restart
- * has copied.
+ * If an instance was created by restarting another one, returns the values of the original instance that the copied variables
+ * repeat.
  */
 function valuesOfSource(database: Pick<Database, 'prepare'>, instance: number): readonly WrittenValue[] {
   const row = database
