@@ -68,7 +68,7 @@ export class Lane extends Component<LaneProps> {
         <span class="num time">
           {entry.startDate !== null &&
             !(at !== undefined && state !== 'done') &&
-            // No duration is shown for events and gateways that completed instantly.
+            // No duration is shown for elements that ended instantly, such as most gateways.
             entry.startDate !== entry.endDate &&
             durationText(between(entry.startDate, entry.endDate))}
         </span>

@@ -12,9 +12,12 @@ export interface ProcessScope {
 }
 
 export interface Definitions {
-  /** The versions in scope that have running instances, the newest first. */
+  /** The version that the scope names, or else the versions that have running instances, the newest first. */
   readonly sources: readonly ProcessDefinition[];
-  /** All versions of the process, the newest first, then the latest version of each other process. */
+  /**
+   * The versions of the process, the newest first, then the latest version of each other process. Deleted and draining versions
+   * are left out.
+   */
   readonly targets: readonly ProcessDefinition[];
 }
 

@@ -63,7 +63,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
     ? { processInstanceKey }
     : { ...selection?.filter, processDefinitionKey: sourceKey };
   const tokens = useTokens(sourceKey, filter);
-  // The engine maps elements with the same ID automatically, so instructions are sent only for the user's other choices.
+  // The engine maps elements with the same ID automatically, so instructions are sent only where the mapping differs from that.
   const instructions = [...mapping].filter(
     ([id, targetId]) => targetId !== (proposals.get(id)?.reason === 'Same ID' ? id : ''),
   );

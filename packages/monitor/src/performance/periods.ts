@@ -1,6 +1,6 @@
 /**
- * The periods that the performance page offers. Each ends with the current hour or day, and is divided into intervals of whole
- * hours.
+ * The periods that the performance page offers. Each is divided into intervals of whole hours, the last of which includes the
+ * current time.
  */
 const HOUR_MS = 3_600_000;
 const DAY_HOURS = 24;

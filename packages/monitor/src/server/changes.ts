@@ -31,7 +31,10 @@ export function onChange(listener: (change: Change) => void): () => void {
   return () => changeListeners.delete(listener);
 }
 
-/** Returns the ID of the last change event, or undefined before the first one. */
+/**
+ * Returns the ID of the last change event, or undefined if none has arrived since the page loaded or the browser came back
+ * online.
+ */
 export function lastHeardEvent(): string | undefined {
   return lastEvent;
 }

@@ -31,9 +31,9 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
     const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
     if (startedKey !== undefined || isUpgrading) pending.current = undefined;
-    // Any other rejection proves that this attempt has started no instance, so its idempotency key is dropped. The exception is
-    // status 503. The browser may have resent the request after a broken connection, and the first request may have been
-    // executed.
+    // Any other rejection proves that this attempt has started no instance, so its idempotency key is dropped, unless an earlier
+    // attempt with an unknown outcome has used it. Status 503 proves nothing: the browser may have resent the request after a
+    // broken connection, and the first request may have been executed.
     else if (error.status !== 503) pending.current = earlierKey;
     // An earlier attempt has started the instance, and the user has changed the input since then.
     if (startedKey !== undefined) throw new Error(texts.start.startedEarlier(startedKey), { cause: error });
