@@ -1,6 +1,6 @@
 /**
- * The error catalogue of the gateway: every error that it produces itself, with code and text (spec 01 §2.2, §4, §7).
- * Texts are part of the protocol: clients and their tests match on them.
+ * The gateway's common errors, with their codes and texts (spec 01 §2.2, §4, §7). Texts are part of the protocol: clients and
+ * their tests match on them.
  */
 import { isHoldRejection, rejectionMessage, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';

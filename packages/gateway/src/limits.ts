@@ -89,7 +89,9 @@ export const MAX_OPEN_JOB_STREAMS = 100_000;
 /** The maximum number of workers that the gateway remembers, by job type and name. */
 export const MAX_SEEN_WORKERS = 10_000;
 
-/** How many waiting polls of one job type may run at the same time when jobs become available. The others keep waiting. */
+/**
+ * How many waiting polls that ask for the same jobs may run at the same time when jobs become available. The others keep waiting.
+ */
 export const MAX_WOKEN_POLLS_PER_TYPE = 64;
 
 /**
@@ -322,7 +324,7 @@ export const REFUSALS_PER_CALLER = 150;
 export const REFUSALS_IN_TOTAL = 1_000;
 /**
  * Audit entries for refused requests are rate-limited per caller. This is the maximum number of callers that are counted
- * separately in a period. Further callers share one count.
+ * separately in a period. Further callers get no entries of their own, and are only counted in a summary entry.
  */
 export const MAX_REFUSED_CALLERS = 1_000;
 /**

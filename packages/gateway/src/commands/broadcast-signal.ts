@@ -34,7 +34,7 @@ export const broadcastSignal: UnaryCommand<
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('BroadcastSignal', request.tenantId, caller.access);
     // The engine checks permissions only for the processes that subscribe to the signal. On a partition without subscribers, it
-    // would accept any caller. So the gateway itself rejects a caller who lacks the permission for every process.
+    // would accept any caller. So the gateway itself rejects a caller who has the permission for no process at all.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
     const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });

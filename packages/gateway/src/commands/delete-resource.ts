@@ -38,8 +38,8 @@ export interface DeleteResource extends Referenced {
 export interface DeletedResource {
   readonly resourceKey: string;
   /**
-   * The batch operation that deletes the definition's history. It is undefined if the definition still has running instances,
-   * because the history of each is then deleted when it ends.
+   * The batch operation that deletes the definition's history. It is undefined if the request does not ask to delete the history.
+   * It is also undefined if the definition still has running instances, because the history of each is then deleted when it ends.
    */
   readonly batchOperation: HistoryDeletion | undefined;
 }

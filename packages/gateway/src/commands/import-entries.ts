@@ -99,7 +99,10 @@ export const importMessages = administratorCommand(
   },
 );
 
-/** Sends the items of each queue in order, and several queues concurrently. The first failure stops all queues. */
+/**
+ * Sends the items of each queue in order, and several queues concurrently. A failure ends its own queue, and no further queue is
+ * started. The other running queues continue.
+ */
 async function sendInQueues<Item>(
   items: readonly Item[],
   queueOf: (item: Item, index: number) => number,

@@ -25,8 +25,8 @@ function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSusp
           intent,
           keyOfRecord: 'entity',
           operationReference,
-          // The command's value omits the process instance key. If the value named a banned instance, the engine would drop the
-          // command without a response (spec 10 §1.5.4).
+          // The command's value omits the process instance key. The engine's handler finds the instance by the command's key, and
+          // checks by itself whether the instance is banned (spec 10 §1.5.4).
           valueFor: () =>
             VALUE_TYPES.PROCESS_INSTANCE_SUSPENSION.value.create({
               includesCalledInstances: includeCalledInstances,
