@@ -57,7 +57,7 @@ export const MAX_SEPARATELY_SEARCHED_VALUES = 16;
 
 /**
  * Masking needs to know the constants in deployed models. These are the number of files whose constants a query thread caches,
- * and the maximum size of one file's constants.
+ * and the maximum size of such a file.
  */
 export const MAX_KEPT_MODEL_SOURCES = 64;
 export const MAX_KEPT_MODEL_BYTES = 256 * 1024;

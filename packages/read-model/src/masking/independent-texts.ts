@@ -44,8 +44,8 @@ export function independentTextsIn(
         return texts().filter((text) => isOrdinary(text) && !wholeValues.isIn(text));
       case 'process':
         return computedNames.has(name) && ORDINARY_NUMBER.test(value) ? texts() : [];
-      // For a restarted process instance, it is not recorded who wrote the values. Any of them may be a copy of a masked value,
-      // so no text is returned as safe to show.
+      // A restart copies values without recording who wrote them. Like any value of unknown origin, they may be copies of masked
+      // values, so no text is returned as safe to show.
       case 'restart':
       case 'unknown':
         return [];

@@ -41,8 +41,8 @@ export function namesIn(expression: string): readonly string[] {
 const keptSources = new BoundedMap<string, ModelSources>(MAX_KEPT_MODEL_SOURCES);
 
 /**
- * Analyses a BPMN file for values that are safe to show unmasked: its constants, and the variables that it computes without
- * reading a masked variable.
+ * Analyses a BPMN or DMN file for values that are safe to show unmasked: its constants, and the variables that it computes
+ * without reading a masked variable.
  * @param content the compressed file, as it is stored
  */
 export function modelSourcesOf(content: Uint8Array, names: MaskedNames): ModelSources {

@@ -48,7 +48,7 @@ export function isShownMatch(
   lastCondition += 1;
   const shown = `shownValue(${value}, variables.instance, ?, ?)`;
   // A range or a negated comparison could reveal something about the masked part of a string. For these operators `searched` is
-  // null, which makes `shownValue` keep partly masked strings from matching.
+  // null, so `shownValue` leaves the placeholders in the text, and `matches` must not let a string with a placeholder match.
   const searched =
     operator === '$like' ? String(operand) : operator === '$eq' || operator === '$in' ? '' : null;
   const { sql, parameters } = matches(shown);

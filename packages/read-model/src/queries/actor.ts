@@ -11,7 +11,7 @@ export interface ActorColumns {
   readonly actorName: string | null;
 }
 
-/** Returns the actor of a row, or null if an older release did not record it. */
+/** Returns the actor of a row, or null if it is unknown, for example because an older release did not record it. */
 export function actorOf({ actorKind, actorName }: ActorColumns): Actor | null {
   const kind = ACTOR_KINDS[actorKind ?? -1];
   return kind === undefined ? null : { kind, name: actorName === '' ? null : actorName };

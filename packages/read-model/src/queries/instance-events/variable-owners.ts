@@ -47,7 +47,8 @@ export interface SeparateWrites {
 interface Owner {
   readonly source: EventSource;
   /**
-   * Identifies the timeline event that the value belongs to: the `key` of its table row, or the log position for a job failure.
+   * Identifies the timeline event that the value belongs to: the `key` of its table row, or the log position for a job failure
+   * and for values that form an event of their own.
    */
   readonly key: number;
   readonly isInput?: boolean;

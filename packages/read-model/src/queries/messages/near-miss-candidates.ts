@@ -22,9 +22,8 @@ export interface CandidatesQuery {
 }
 
 /**
- * The candidates for near misses: messages and subscriptions that almost match, but differ in name or correlation key.
- * `ofMessages` has a list of subscriptions for each queried message, and `ofSubscriptions` a list of messages for each queried
- * subscription.
+ * The candidates for near misses: messages and subscriptions that may almost match. `ofMessages` has a list of subscriptions for
+ * each queried message, and `ofSubscriptions` a list of messages for each queried subscription.
  */
 export interface Candidates {
   readonly ofMessages: readonly (readonly Subscription[])[];
