@@ -54,7 +54,7 @@ export const MAX_FILTER_COMPARISONS = 10_000;
 /** The page size of a request that sets no limit. */
 export const DEFAULT_PAGE_ITEMS = 100;
 
-/** The maximum number of unknown or unsupported properties that one response lists. */
+/** The maximum number of unknown properties that one response lists. */
 export const MAX_REPORTED_PROPERTIES = 10;
 
 /** The number of tasks that an inbox request returns if it sets no limit. */

@@ -4,7 +4,9 @@
  */
 import { READY_ROLES } from '@grevy/identity';
 
-/** Appends the role that has the missing permission to a permission error. Any other message is returned unchanged. */
+/**
+ * Appends advice to a permission error if the role operator has the missing permission. Any other message is returned unchanged.
+ */
 export function withPermissionAdvice(message: string): string {
   const [, permission = '', resourceType] =
     /^Unauthorized to perform operation '(\w+)' on resource '(\w+)'(?: \(FORBIDDEN\))?$/.exec(message) ?? [];

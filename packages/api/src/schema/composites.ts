@@ -60,7 +60,7 @@ export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, 
   return properties;
 }
 
-/** Rejects the properties that would have no effect: unknown ones, and those that the operation does not support. */
+/** Rejects unknown properties, unless `unknownFields` allows them or the operation tolerates them. */
 export function checkProperties(
   properties: ReadonlyMap<string, JsonText>,
   fields: Fields,

@@ -37,9 +37,7 @@ function scalarText(json: JsonText): string | undefined {
   return json === 'true' || json === 'false' || NUMBER.test(json) ? json : undefined;
 }
 
-/**
- * Returns the schema of a string with a maximum length. All string schemas are built with this function, so each has a maximum.
- */
+/** Returns the schema of a string with a maximum length. */
 export function textUpTo(maxLength: number): Schema<string> {
   return {
     read(json, place) {

@@ -279,7 +279,9 @@ export class FlowNodeFactory {
     return Object.assign(container, this.#base(xml, place, type, 'both'), { catchEvents });
   }
 
-  /** Creates an ad-hoc sub-process. The callback `inner` is called only after the whole process has been built. */
+  /**
+   * Creates an ad-hoc sub-process. The callback `inner` returns its inner instance, and is not called before this method returns.
+   */
   adHocSubProcess(
     xml: XmlElement,
     place: Place,
@@ -308,8 +310,8 @@ export class FlowNodeFactory {
   }
 
   /**
-   * Creates the body of a multi-instance activity. The callback `inner` returns the inner activity, and is called only after the
-   * whole process has been built.
+   * Creates the body of a multi-instance activity. The callback `inner` returns the inner activity, and is not called before this
+   * method returns.
    */
   multiInstanceBody(
     xml: XmlElement,

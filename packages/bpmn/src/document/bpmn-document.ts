@@ -212,8 +212,8 @@ export function isInterrupting(event: XmlElement): boolean {
 }
 
 /**
- * Reads a boolean attribute. As in Zeebe, every text but `true` is false, even `1`. Surrounding white space is ignored if the
- * schema declares the attribute.
+ * Reads a boolean attribute. As in Zeebe, every text but `true` (in any letter case) is false, even `1`. Surrounding white space
+ * is ignored if the schema declares the attribute.
  */
 export function booleanOf(element: XmlElement, attribute: string, absent: boolean): boolean {
   const value = element.attribute(attribute);

@@ -68,7 +68,7 @@ function drawContent(plane: Plane, planes: Plane[], scope: XmlElement): void {
 
 /**
  * Draws the missing shape of a sub-process around the existing shapes of its children, and returns whether there was room for it.
- * A sub-process can lose only its own shape, for example when it is renamed.
+ * A sub-process can lose its shape while its children keep theirs, for example when its ID is changed.
  */
 function encloseDrawnContent(plane: Plane, scope: XmlElement, subProcess: XmlElement): boolean {
   const content = plane.contentOf(subProcess);

@@ -30,8 +30,8 @@ import { unreturnedVariables } from './unreturned-variables.js';
 import { wrongTypes } from './wrong-types.js';
 
 /**
- * The kinds of mistakes that the analysis can only guess from the models. If the project declares its variables in a contract,
- * exact checks replace these guesses.
+ * The kinds of mistakes that the analysis can only guess from the models. They are left out if the project's contract declares
+ * all writers, or if the contract's checks have reported the same place.
  */
 const GUESSES: readonly Mistake['kind'][] = [
   'unknown-variable',

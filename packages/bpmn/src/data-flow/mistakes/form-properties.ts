@@ -33,8 +33,8 @@ const OF_PARTS = Object.entries({
   columns: names('label key'),
 });
 /**
- * The form-js properties whose names are so short or common that a similar name need not be a typo. Such a similar name is not
- * reported, because it may be a deliberate property for a custom task list.
+ * The form-js properties whose names are so short or common that a similar name need not be a typo. Such a similar name is not a
+ * certain mistake, because it may be a deliberate property for a custom task list.
  */
 const AMBIGUOUS = names('id content text path source action alt url');
 /** Maps the property names of other form libraries to those of form-js. */

@@ -27,8 +27,8 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
       return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
     for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
-      // Several elements may share one form or decision, and each may supply only some of the variables that it reads. A problem
-      // with such a variable is therefore reported only if it occurs for every element that uses the form or decision.
+      // Several elements may share one form or decision, and each may supply different variables to it. A problem in a form, or a
+      // comparison with an impossible option, is therefore reported only if it occurs for all of these elements.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;
       const wrong = same.filter(
         ({ violation: { kind, place } }) => isWrongForAll || (!place.field && kind !== 'impossible-option'),
