@@ -38,8 +38,8 @@ export const TURN_BYTES = 200 * 1024;
 export const TURN_WHOLE_BYTES = 1024 * 1024;
 
 /**
- * A command whose variables have at least this many characters is written to the log only when it can be processed in the same
- * batch. Its result records can then refer to the variables instead of repeating them (ADR 244).
+ * A command whose variables have at least this many characters normally waits until it can be written to the log and processed in
+ * the same batch. Its result records can then refer to the variables instead of repeating them (ADR 244).
  */
 export const LARGE_VARIABLES_LENGTH = 1024;
 
@@ -202,8 +202,8 @@ export const SHEDDING = {
 export const MAX_WAITING_COMMANDS = 20_000;
 
 /**
- * If more commands than this are waiting, a partition drops even the commands from other partitions. Those partitions retransmit
- * them.
+ * If this many commands are waiting, a partition refuses even cancellations and suspensions. It also drops the internal commands
+ * that have no sequence number, which their senders repeat.
  */
 export const MAX_WAITING_INTERNAL_COMMANDS = 100_000;
 

@@ -71,7 +71,10 @@ function addTarget(targets: TargetTree, path: readonly string[], source: string)
   addTarget(below, rest, source);
 }
 
-/** Returns the FEEL text of a mapping's source. A static source is always a string, and an input without a source is null. */
+/**
+ * Returns the FEEL text of a mapping's source. A static source is always a string. An input without a source is null, or an empty
+ * string under the semantics before 8.9.
+ */
 function sourceText(source: string | undefined, document: BpmnDocument): string {
   if (!source) return document.semantics.enables(INPUTS_WITHOUT_SOURCE) ? 'null' : '""';
   if (!isFeel(source)) return feelTextOf(source);

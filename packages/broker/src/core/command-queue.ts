@@ -23,8 +23,9 @@ export interface LoggedCommand {
   readonly record: AnyRecord;
   readonly chain: Chain;
   /**
-   * Whether the command is never postponed, even if it belongs to a large chain of follow-up commands. This applies to a command
-   * that comes directly from a request, because later requests may rely on its effect (ADR 266).
+   * Whether the command keeps its place in a large chain of follow-up commands, unless that chain is also demanding
+   * (`Chain.isDemanding`). This applies to a command that comes directly from a request, because later requests may rely on its
+   * effect (ADR 266).
    */
   readonly keepsPlace: boolean;
   readonly requestId?: RequestId | undefined;

@@ -273,8 +273,8 @@ export class PartitionCore {
   }
 
   /**
-   * Sets whether the disk has enough free space. While it does not, only cancellations and suspensions are accepted and
-   * processed.
+   * Sets whether the disk has enough free space. While it does not, only cancellations and suspensions are accepted, and turns
+   * run only for them.
    */
   diskSpace(isEnough: boolean): void {
     this.#hasDiskSpace = isEnough;

@@ -83,8 +83,8 @@ export class BatchDelivery implements Delivery {
     this.#jsonLength += exported.jsonLength;
     progress.passed(position);
     if (count >= waitingRecords || this.#jsonLength >= jsonLength || this.#hasWaited) return this.#flush();
-    // The batch has reached its normal size, so it is due. It is exported only when `settle` is called, so that further records
-    // which are already committed can still join it.
+    // The batch has reached its normal size, so it is due. It is left for `settle` to export, so that further records which are
+    // already committed can still join it.
     if (count >= records) this.#isDue = true;
     if (delayMs > 0) {
       this.#due ??= runtime.after(delayMs, () => {

@@ -21,8 +21,8 @@ export interface ExporterSpec {
   readonly hasJobVariables?: boolean;
   readonly refusal?: RefusalPolicy;
   /**
-   * The directory that stores the records which the export target has refused. It defaults to the data directory. A broker with
-   * neither directory only logs such records.
+   * The directory that stores the records which the export target has refused. It defaults to the data directory, and is ignored
+   * if the exporters read the log from its files. A broker with neither directory only logs such records.
    */
   readonly refusedRecordsDirectory?: string;
   readonly lag?: LagPolicy;

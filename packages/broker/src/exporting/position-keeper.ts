@@ -140,7 +140,7 @@ export async function forgetPositions(store: PositionStore, log: ExporterLog): P
 
 /**
  * Resets an exporter's stored position that does not match the log, so that the exporter starts again at the oldest record. Its
- * other stored fields are kept.
+ * metadata, its count of refused records and its record format are kept.
  */
 function fromOldestRecord(entry: StoredPosition): StoredPosition {
   const { position, metadata, unresolvedRecords, recordFormat } = entry;

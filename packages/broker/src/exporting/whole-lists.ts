@@ -94,7 +94,7 @@ export class WholeLists {
     if (exported.valueType === 'COMPACTION_POINT' && exported.record.intent === 'MARKED') {
       // Parts of the log (spans) are kept because later list updates refer to their records. No list update after a compaction
       // point refers to a record before it, so all earlier spans end here. A span that was restored after a restart belongs to no
-      // known list, so only a compaction point can end it.
+      // known list, so only a compaction point can end it early.
       for (const span of this.#spans) {
         if (span.basePosition < exported.position)
           span.endPosition = Math.min(span.endPosition, exported.position);

@@ -13,7 +13,7 @@ export class OutdatedDefinitionScan {
 
   /**
    * Starts scanning the deployed definitions in the background.
-   * @param warn is called once at the end of the scan, and only if outdated definitions were found
+   * @param warn is called once at the end of the scan, and only if outdated definitions were found or the scan has failed
    */
   constructor(
     state: EngineState,

@@ -29,7 +29,7 @@ export interface PartitionPort {
   forget(requestId: RequestId): void;
   /** Writes commands that come from the engine itself or from other partitions, and that get no response. */
   write(commands: readonly DueCommand[]): void;
-  /** Takes a checkpoint now, or waits for the one that is being taken. */
+  /** Takes a checkpoint of the current state, after any running checkpoint. */
   checkpoint(): Promise<void>;
   /**
    * Applies an operation, and resolves when it has taken effect.

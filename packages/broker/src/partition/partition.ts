@@ -277,8 +277,8 @@ export class Partition {
   }
 
   /**
-   * Tells the partition whether there is enough free disk space. While there is not, it accepts and processes only cancellations
-   * and suspensions.
+   * Tells the partition whether there is enough free disk space. While there is not, it accepts only cancellations and
+   * suspensions, and runs turns only for them.
    */
   diskSpace(isEnough: boolean): void {
     this.core.diskSpace(isEnough);

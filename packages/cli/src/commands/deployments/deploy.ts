@@ -26,8 +26,8 @@ export interface DeployOptions extends OutputOptions {
 }
 
 /**
- * Deploys the files. Each resource is named after its path as given, so deploying the same path again creates a new version of
- * that resource.
+ * Deploys the files. Each resource is named after its path as given, so deploying a changed file under the same path creates a
+ * new version of that resource.
  */
 export async function deploy(
   paths: readonly string[],
