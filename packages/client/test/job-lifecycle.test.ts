@@ -2,6 +2,7 @@
 import { EventEmitter, getEventListeners, on } from 'node:events';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GatewayError } from '../src/gateway-error.js';
+import { TokenError } from '../src/oauth/token-error.js';
 import { JobWorker } from '../src/worker/job-worker.js';
 import { isRejectedReport } from '../src/worker/rejected-report.js';
 import { traceContextOf } from '../src/worker/trace-context.js';
@@ -36,7 +37,7 @@ function working(options, { polls = [[jobsOf(1)]], rejections = {}, tracing = {}
     const code = rejections[name]?.[seen.steps.filter((step) => step.startsWith(name)).length];
     seen.steps.push(`${name} ${request.jobKey} at ${performance.now()}`);
     seen.requests.push(request);
-    if (code) throw errorOf(code);
+    if (code) throw code instanceof Error ? code : errorOf(code);
   };
   const gateway = {
     jsonMapper: JSON,
@@ -264,6 +265,16 @@ describe('the end of a job', () => {
     const seen = working({ handler }, { rejections });
     await advance(0);
     expect(seen).toMatchObject({ steps: calls.map((name) => `${name} 1 at 0`), outcomes: [outcome], errors });
+  });
+
+  it('is no failure if no access token can be fetched for its report', async () => {
+    const seen = working({}, { rejections: { complete: [new TokenError('No access token')] } });
+    await advance(0);
+    expect(seen).toMatchObject({
+      steps: ['complete 1 at 0'],
+      outcomes: ['lost'],
+      errors: ['No access token'],
+    });
   });
 
   it('is a failure if its report is rejected after the handler has returned', async () => {

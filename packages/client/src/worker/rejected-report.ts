@@ -4,12 +4,14 @@
  */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { GatewayError } from '../gateway-error.js';
+import { TokenError } from '../oauth/token-error.js';
 import { isTooLarge } from '../retry-policy.js';
 
 /** Whether the report had no effect because of its content, and not because of the connection or the state of the job. */
 export function isRejectedReport(error: unknown, { kind }: ActivatedJob): boolean {
-  // An error that is not a GatewayError is taken to mean that the report failed its schema or could not be encoded.
-  if (!(error instanceof GatewayError)) return true;
+  // Unless the access token was missing, an error that is not a GatewayError means that the report failed its schema or could
+  // not be encoded.
+  if (!(error instanceof GatewayError)) return !(error instanceof TokenError);
   switch (error.code) {
     case 'INVALID_ARGUMENT':
     case 'ALREADY_EXISTS':
