@@ -10,7 +10,8 @@ interface Stream {
 export class StreamTurns<S extends Stream> {
   readonly #byType = new Map<string, S[]>();
   readonly #byId = new Map<number, S>();
-  #turn = 0;
+  /** For each job type, the index of the stream that was chosen last. */
+  readonly #turns = new Map<string, number>();
 
   get size(): number {
     return this.#byId.size;
@@ -30,8 +31,12 @@ export class StreamTurns<S extends Stream> {
     if (stream === undefined) return;
     this.#byId.delete(streamId);
     const rest = (this.#byType.get(stream.jobType) ?? []).filter((other) => other !== stream);
-    if (rest.length === 0) this.#byType.delete(stream.jobType);
-    else this.#byType.set(stream.jobType, rest);
+    if (rest.length > 0) {
+      this.#byType.set(stream.jobType, rest);
+    } else {
+      this.#byType.delete(stream.jobType);
+      this.#turns.delete(stream.jobType);
+    }
   }
 
   get(streamId: number): S | undefined {
@@ -45,8 +50,9 @@ export class StreamTurns<S extends Stream> {
   next(jobType: string, tenantId: string, processId: string): S | undefined {
     const streams = this.#byType.get(jobType) ?? [];
     for (let tried = 0; tried < streams.length; tried += 1) {
-      this.#turn = (this.#turn + 1) % streams.length;
-      const stream = streams[this.#turn];
+      const turn = ((this.#turns.get(jobType) ?? 0) + 1) % streams.length;
+      this.#turns.set(jobType, turn);
+      const stream = streams[turn];
       if (stream?.tenantIds.includes(tenantId) === true && stream.processIds?.includes(processId) !== false)
         return stream;
     }
