@@ -79,8 +79,8 @@ function schedule({ dice, product }: Situation): Fields | undefined {
   return (
     drawn && {
       tenantId: drawn.tenantId,
-      processDefinitionId: product.stateOf(1).processDefinitions.get(drawn.processDefinitionKey)?.value
-        .bpmnProcessId,
+      processDefinitionId: product.replayedStateOf(1).processDefinitions.get(drawn.processDefinitionKey)
+        ?.value.bpmnProcessId,
       elementId: dice.oneOf([undefined, drawn.targetElementId]),
     }
   );

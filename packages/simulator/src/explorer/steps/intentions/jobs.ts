@@ -170,7 +170,7 @@ function setPolicy({ dice }: Situation, { type, tenantId, bpmnProcessId, element
 }
 
 function liftPolicy({ dice, product }: Situation): Fields | undefined {
-  const policy = dice.anyOf([...product.stateOf(1).jobPolicies.all()])?.value;
+  const policy = dice.anyOf([...product.replayedStateOf(1).jobPolicies.all()])?.value;
   if (policy === undefined) return undefined;
   const { tenantId, jobType, bpmnProcessId, elementId } = policy;
   return {
