@@ -9,7 +9,7 @@ export const READ_MODEL_SETTINGS = {
     default: true,
     alias: '--no-read-model',
     documentation:
-      'Whether the read model is kept. Without it, clients can still send commands, but searches, batch operations and the web pages do not.',
+      'Whether the read model is kept. Without it, clients can still send commands, but searches, batch operations and the web pages do not work.',
   }),
   'grevy.readModel.retention': retention({
     topic: 'history',

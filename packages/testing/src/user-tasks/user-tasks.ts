@@ -52,7 +52,7 @@ export class UserTasks {
   }
 
   /**
-   * Returns the oldest open task at an element.
+   * Returns the oldest open task at an element. With several partitions, it is the oldest of the first partition that has one.
    * @throws Error if no task is open there
    */
   at(elementId: UserTaskId): TestUserTask {
