@@ -244,7 +244,7 @@ export class TestEngine {
   /**
    * Returns one job that is waiting at an element, to end it without any worker: `await engine.jobAt('check').complete({
    * approved: true })`.
-   * @param number selects one of several jobs, counted from 1 in the order of creation
+   * @param number selects one of several jobs, counted from 1 by partition, and then in the order of creation
    * @throws Error if no such job is waiting
    */
   jobAt<E extends ElementId>(
@@ -273,7 +273,8 @@ export class TestEngine {
 
   /**
    * Activates elements in an ad-hoc sub-process that is active now, as the REST API does.
-   * @param options `number` says which instance if several are active, in the order of their activation, from 1
+   * @param options `number` selects one of several active instances, counted from 1 by partition, and then in the order of
+   * activation
    * @throws Error when it is not active, or an element cannot be activated
    */
   async activateElements(
@@ -291,7 +292,7 @@ export class TestEngine {
 
   /**
    * Resolves the incident at an element, which retries the failed step. Call it after the test has fixed the cause.
-   * @param number selects one of several incidents, counted from 1 in the order of creation
+   * @param number selects one of several incidents, counted from 1 by partition, and then in the order of creation
    * @throws Error when there is no incident, or its job has no retries
    */
   async resolveIncidentAt(elementId: ElementId, number = 1): Promise<void> {
