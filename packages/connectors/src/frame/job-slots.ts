@@ -154,7 +154,7 @@ export class JobSlots {
 
   /**
    * Yields the waiting jobs of stalled processes to the broker, so that the worker polls again and can get jobs of other
-   * processes. It does nothing if all job slots are taken, because new jobs could not run anyway.
+   * processes. It does nothing if all job slots are taken and no extra slots are allowed, because new jobs could not run anyway.
    */
   #yieldBacklog(processes: readonly Process[]): void {
     if (this.#running === this.slots && !this.#hasExtraSlots) return;

@@ -5,8 +5,8 @@ import type { InboundElement } from './inbound-element.js';
 interface EventSource {
   /**
    * The properties that identify the event source, such as a mailbox. Process versions with the same values share one listener,
-   * because two listeners would take events from each other. If absent, versions share a listener only if all their settings are
-   * equal.
+   * because two listeners would take events from each other. If absent, versions share a listener only if all their listener
+   * settings are equal.
    */
   readonly identifiedBy?: readonly string[];
   /** Returns the source's address for display. It uses the model's text, so a secret remains a placeholder. */

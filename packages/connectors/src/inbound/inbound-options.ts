@@ -29,8 +29,9 @@ export interface InboundOptions extends WebhookOptions {
 }
 
 /**
- * The outcome of an event. `REJECTED` means that the sender was not authenticated, or that the activation condition is not met.
- * The others are as in `Correlation`.
+ * The outcome of an event. `REJECTED` means that the request was rejected, for example because its sender was not authenticated,
+ * or that the activation condition is not met. `FAILED` means that handling the event has failed. The others are as in
+ * `Correlation`.
  */
 export type EventOutcome =
   'CREATED' | 'PUBLISHED' | 'CORRELATED' | 'DUPLICATE' | 'DROPPED' | 'REJECTED' | 'FAILED';

@@ -50,7 +50,10 @@ export function statusError(response: HttpResponse, prefix = '', suffix = ''): C
   });
 }
 
-/** Returns a response's body. A JSON object or array is parsed regardless of the content type, and anything else is a string. */
+/**
+ * Returns a response's body, or null if it is empty. A JSON object or array is parsed regardless of the content type, and
+ * anything else is a string.
+ */
 export function bodyOf(response: HttpResponse): JsonValue {
   if (response.body.length === 0) return null;
   const text = response.text();

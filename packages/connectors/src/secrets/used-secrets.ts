@@ -60,7 +60,8 @@ export class UsedSecrets {
         const name = braced ?? bare ?? '';
         const value = this.store.valueOf(name, this.tenantId);
         if (value === undefined) {
-          // An unknown name without braces is left as it is, because it may be prose, such as the file name secrets.yaml.
+          // An unknown name without braces inside a longer text is left as it is, because it may be prose, such as the file name
+          // secrets.yaml.
           if (braced === undefined && placeholder !== whole.trim()) return placeholder;
           throw new ConnectorInputError(
             `The secret '${name}' does not exist. Give the connectors the environment variable ${secretVariableOf(name, this.tenantId)}, or a file in their directory of secrets.`,

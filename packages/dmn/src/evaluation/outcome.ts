@@ -1,4 +1,4 @@
-/** The result type of every DMN evaluation. A failure is returned as a value, and never thrown. */
+/** The result type of every DMN evaluation. A failure is returned as a value. */
 import type { FeelValue } from '@grevy/feel';
 
 export interface Success {

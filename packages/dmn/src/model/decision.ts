@@ -21,7 +21,7 @@ export interface DecisionParts {
 }
 
 export class Decision {
-  /** The decision's id, or '' if the model omits it. A decision without an id cannot be evaluated on its own. */
+  /** The decision's id, or '' if the model omits it. A decision without an id cannot be found with `decisionById`. */
   readonly id: string;
   readonly name: string;
   /** The value of its `zeebe:versionTag`; '' if it has none. */

@@ -123,8 +123,8 @@ async function correlate(
   let storedEvent: JsonObject = {};
   if (first !== undefined) {
     // Several process versions may share this webhook, each with its own credentials. The request data that is stored in
-    // variables is stripped of all versions' credentials, so that none leaks. A version's activation condition sees the request
-    // with only its own credentials removed.
+    // variables is stripped of the credentials of every version that has authenticated the request, so that none leaks. A
+    // version's activation condition sees the request with only its own credentials removed.
     const allGuards = admitted.flatMap(({ guards }) => guards);
     const readWith = async (documents: readonly JsonObject[]): Promise<readonly Verdict[]> => {
       storedEvent = await eventOf(request, allGuards, documents, first.context);

@@ -107,8 +107,8 @@ function withUtf8Escapes(form: string, contentType: string): string {
 }
 
 /**
- * Decodes a form field as UTF-8 if it is valid UTF-8, because senders often name no charset or a wrong one. The fallback is
- * windows-1252, the legacy default of browsers.
+ * Decodes a form field as UTF-8 if it is valid UTF-8, because senders often name no charset or a wrong one. The fallback is the
+ * charset that the request names, or else windows-1252, the legacy default of browsers.
  */
 function fieldText(bytes: Buffer, contentType: string): string {
   return isUtf8(bytes) ? bytes.toString() : decodeText(bytes, `${contentType}; charset=windows-1252`);

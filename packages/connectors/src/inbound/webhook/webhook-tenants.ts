@@ -49,8 +49,8 @@ export class WebhookTenants {
   }
 
   /**
-   * Drops the cached owner of a webhook path that no listener uses any more. When the path is next used, the engine is asked for
-   * the owner again, because the cluster may have been purged in the meantime.
+   * Drops the cached owner of a webhook path that no listener uses any more, if the engine has stored that owner. When the path
+   * is next used, the engine is asked for the owner again, because the cluster may have been purged in the meantime.
    */
   forget(path: string): void {
     if (this.#owners.get(path)?.retryAtMs === undefined) this.#owners.delete(path);

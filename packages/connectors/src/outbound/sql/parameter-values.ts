@@ -16,7 +16,7 @@ export interface ParameterType {
 }
 
 export interface Placeholder {
-  /** The type's name as it is shown in messages. */
+  /** The placeholder's name in messages, such as `:id` or `number 2`. */
   readonly label: string;
   readonly value: JsonValue;
   /** Whether the placeholder is an item of `IN (…)`. */
@@ -36,7 +36,7 @@ const AMBIGUOUS_DATE = /^\s*\d{1,2}[-/. ]\d{1,2}[-/. ]\d/;
 const ZONE = /:\d\d(?:\.\d+)? ?([+-]\d[\d:]*|@.+)/;
 const UTC = /^([+-][0:]+|@(Etc\/)?(UTC|GMT))$/;
 
-/** Whether a time has an offset, which PostgreSQL would ignore for a type without a time zone. */
+/** Whether a time has an offset or a zone other than UTC, which PostgreSQL would ignore for a type without a time zone. */
 export function hasOffset(value: JsonValue): boolean {
   const zone = typeof value === 'string' ? ZONE.exec(value)?.[1] : undefined;
   return zone !== undefined && !UTC.test(zone);
