@@ -7,7 +7,7 @@ import { extensionOf, type InputMapping, mappingsOf } from '../gateway/deployed-
 import { variableOf } from '../frame/lacking-inputs.js';
 import { inEither, inField, inItems, type Scope, type SecretPlace, secretPlacesOf } from './secret-places.js';
 
-/** Input mappings that are evaluated together. `seenFrom` is the innermost BPMN element whose local variables they can read. */
+/** Mappings that are evaluated together. `seenFrom` is the innermost BPMN element whose local variables they can read. */
 interface Definition {
   readonly mappings: readonly InputMapping[];
   readonly seenFrom: XmlElement | undefined;

@@ -38,7 +38,7 @@ export interface WrittenEvaluation {
   readonly value: EvaluationValue;
 }
 
-/** Formats the error message for a failed lookup. `decision` is the requested id or key. */
+/** Formats the error message for a failed lookup or evaluation. `decision` is the requested id or key. */
 export function lookupFailure(decision: string, reason: string): string {
   return `Expected to evaluate decision '${decision}', but ${reason}`;
 }

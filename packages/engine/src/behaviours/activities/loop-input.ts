@@ -18,8 +18,8 @@ const MAX_BYTES_PER_CHARACTER = 3;
 export interface InputCollection {
   readonly length: number;
   /**
-   * The value of the log event that stores the collection. It is set only if the model evaluates the collection just once (spec
-   * 30 §14).
+   * The value of the log event that stores the collection, or undefined if it is not to be stored. By default, it is stored if
+   * the model evaluates the collection just once (spec 30 §14).
    */
   readonly event: ValueOf<'MULTI_INSTANCE'> | undefined;
 }

@@ -18,8 +18,8 @@ export function deferOversizedCommand(processing: Processing): boolean {
   const { state, command } = processing;
   const processInstanceKey = owningInstanceOf(command) ?? NO_KEY;
   if (processing.hasRequest || !state.elementInstances.has(processInstanceKey)) return false;
-  // Defer the command until the incident is resolved. Commands of timers, jobs and message subscriptions are rejected instead,
-  // because the engine's scheduled checks will write them again.
+  // The command is deferred until the incident is resolved, or else rejected. The engine's scheduled checks write the rejected
+  // commands of timers, jobs and message subscriptions again.
   if (isDeferrable(command) && command.valueType !== 'TIMER' && state.featureLevel.has('ENGINE_OF_8_10'))
     defer(processing, command);
   else processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');

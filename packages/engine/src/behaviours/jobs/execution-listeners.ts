@@ -49,8 +49,8 @@ export function waitsForCancelListener(state: EngineState, instance: ElementInst
 }
 
 /**
- * Merges a listener's variables and continues the element. The variables of an end listener propagate like output mappings; the
- * variables of other listeners stay local.
+ * Merges a listener's variables and continues the element. The variables of a flow node's end listener propagate like output
+ * mappings; the variables of other listeners stay local.
  */
 export function completeListener(
   context: ElementContext,

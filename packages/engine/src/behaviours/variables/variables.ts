@@ -173,8 +173,8 @@ export function mergeDocument(
 
 /**
  * Sets all variables of a document in one scope.
- * @param secretPlaces the paths in these variables that hold references to secrets. Only input mappings pass them; other writes
- * leave the stored paths unchanged.
+ * @param secretPlaces the paths in these variables that hold references to secrets. If it is omitted, the stored paths stay
+ * unchanged.
  */
 export function mergeLocal(
   processing: Processing,
@@ -193,10 +193,10 @@ export function mergeLocal(
 
 /**
  * Sets each variable of the document in the innermost scope that already has it, or else in the topmost scope. As in Zeebe, a
- * scope whose variable already has the new value is skipped (spec 10 §5.2). Variables never propagate out of an ad-hoc
- * sub-process or its inner instances (spec 30 §4.2).
- * @param stopsAtEqualValue ends the search at such a scope instead, so that a repeated request does not overwrite an outer
- * variable
+ * scope whose variable already has the new value is skipped (spec 10 §5.2). An ad-hoc sub-process and its inner instances are
+ * never skipped in this way (spec 30 §4.2).
+ * @param stopsAtEqualValue ends the search at any scope with an equal value, so that a repeated request does not overwrite an
+ * outer variable
  */
 export function mergePropagating(
   processing: Processing,

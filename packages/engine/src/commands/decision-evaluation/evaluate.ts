@@ -1,6 +1,6 @@
 /**
  * DECISION_EVALUATION EVALUATE: a client evaluates a decision outside of any process (spec 14 §8.2). A failed evaluation gets a
- * normal response; the command is rejected only if the decision cannot be found.
+ * normal response; the command is rejected if the decision cannot be found or a permission is missing.
  */
 import { fromJson, type Lookup } from '@grevy/feel';
 import {

@@ -54,8 +54,8 @@ export function answer(
 }
 
 /**
- * A command that puts the cluster on hold for an import, or releases it. Clients send the command to partition 1, which
- * distributes it to the other partitions.
+ * A command that puts the cluster on hold for an import or an export, or ends that hold. Clients send the command to partition 1,
+ * which distributes it to the other partitions.
  */
 export interface HoldStep {
   /**

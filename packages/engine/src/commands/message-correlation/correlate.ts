@@ -99,7 +99,7 @@ function deliveryOfToolCall(
 }
 
 /**
- * Explains why a message has no receiver. If a start event subscribes to the message, the only possible reason is that an active
+ * Explains why a message has no receiver. If a start event subscribes to the message, the explanation assumes that an active
  * instance already has its correlation key or business id.
  */
 function noReceiverReason({ state }: Processing, message: MessageValue): string {
