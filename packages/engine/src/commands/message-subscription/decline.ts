@@ -1,8 +1,7 @@
 /**
- * MESSAGE_SUBSCRIPTION DECLINE: an element does not take the message that was sent to it. Its process instance is suspended (spec
- * 36 §2, ADR 221) or is catching up after a suspension, or the message comes from an inbound connector whose settings differ from
- * the element's (ADR 160). The message then goes to the next waiting instance of the process, even if the message has no time to
- * live.
+ * MESSAGE_SUBSCRIPTION DECLINE: an element does not take the message that was sent to it. For example, its process instance is
+ * suspended (spec 36 §2, ADR 221), or the message comes from an inbound connector whose settings differ from the element's (ADR
+ * 160). The message then goes to the next waiting instance of the process, even if the message has no time to live.
  */
 import { keyToText } from '@grevy/protocol';
 import { passMessageOn } from '../../behaviours/messages/message-correlation.js';

@@ -60,8 +60,8 @@ function distinct<Entry>(entries: readonly Entry[]): readonly Entry[] {
 }
 
 /**
- * Prepares a property that keeps its old value for the migration's report. Values that look like credentials are withheld. Long
- * values are shortened to the part where the old and the new one begin to differ.
+ * Prepares a property that keeps its old value for the migration's report. Headers and inputs that look like credentials are
+ * withheld. Long values are shortened to the part where the old and the new one begin to differ.
  */
 function reported({
   elementId,

@@ -1,4 +1,7 @@
-/** PROCESS_INSTANCE CONTINUE_TERMINATING_ELEMENT: the `canceling` listeners of a user task are done (spec 31 §3). */
+/**
+ * PROCESS_INSTANCE CONTINUE_TERMINATING_ELEMENT: ends a terminating element, after the `canceling` listeners of a user task are
+ * done (spec 31 §3), or after the called process of a call activity has ended in an earlier batch.
+ */
 import { keyToText } from '@grevy/protocol';
 import { terminateOrActivateBoundaryEvent } from '../../behaviours/events/boundary-events.js';
 import { ELEMENTS } from '../../elements/registry.js';

@@ -115,8 +115,8 @@ function rejectCorrelation(
 }
 
 /**
- * Declines a message while the instance is suspended, or is still processing the events that it missed during a suspension. The
- * message partition closes the subscription, and the instance reopens it later (ADR 221).
+ * Declines a message that the instance cannot take now, for example because it is suspended, or is still processing the events
+ * that it missed during a suspension. The message partition closes the subscription, and the instance reopens it later (ADR 221).
  */
 function declineMessage(
   processing: Processing,
