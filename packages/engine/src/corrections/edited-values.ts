@@ -32,10 +32,7 @@ export interface Edit {
   readonly index?: number | undefined;
   /** Whether this is only an expectation, whose `value` is not written. */
   readonly comparesOnly?: boolean;
-  /**
-   * The value as the client sent it. It is set only if it contained placeholders for masked values, which are replaced in
-   * `value`.
-   */
+  /** The whole variable as the client sent it. It may contain placeholders for masked values, which are replaced in `value`. */
   readonly sent?: JsonText | undefined;
   /** The scope that the sender has named, or `NO_KEY` if there is none. */
   readonly scopeKey?: Key;

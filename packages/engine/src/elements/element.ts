@@ -50,8 +50,8 @@ export type Continuation =
 export type Departure = () => void;
 
 /**
- * The hooks of one kind of element, listed in the order in which they are called. @typeParam Evaluated the result of `evaluate`,
- * which is passed to the other hooks of the activation
+ * The hooks of one kind of element, listed in the order in which they are called.
+ * @typeParam Evaluated the result of `evaluate`, which is passed to the other hooks of the activation
  */
 export interface ElementProcessor<E extends ExecutableElement = ExecutableElement, Evaluated = unknown> {
   /** Evaluates the element's own expressions. It is the only hook of the activation that can fail. */

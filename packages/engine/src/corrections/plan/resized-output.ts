@@ -10,7 +10,7 @@ import type { ReachedVariable } from './reached-variables.js';
 
 /**
  * Resizes the output collection of a multi-instance activity after a correction has changed its input collection. Returns
- * undefined if the correction cannot change the number of items.
+ * undefined if it is left as it is, for example because the correction cannot change the number of items.
  * @param own the variables of the multi-instance body that the correction affects
  */
 export function resizedOutput(
