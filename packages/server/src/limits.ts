@@ -292,8 +292,8 @@ export const MAX_NOTIFICATION_EXPORTER_LAG = 100_000_000;
 export const MIN_MANAGEMENT_TOKEN_LENGTH = 16;
 
 /**
- * How long a broker that has already finished a restore keeps confirming that to the other brokers when the restore command is
- * run again. The wait is limited, because the other brokers may have exited already.
+ * If the restore command is run again on a broker that has already finished, the broker tells the others of its success for this
+ * long. The wait is limited, because the other brokers may have exited already.
  */
 export const RESTORE_CONFIRMATION_TIMEOUT_MS = 30_000;
 

@@ -123,8 +123,9 @@ function unwrittenByWriter(
     const { read, by } = placed;
     if (read.kind !== 'variable' || read.mayBeField || read.name === 'camunda') return [];
     const { name, value, isGuarded } = read;
-    // If the element can cope with a missing variable, the drafted contract does not declare a writer for that variable. The
-    // declaration would be a guess, and would hide the warning of `grevy check` about this read.
+    // If an element reads a variable that nothing writes, the draft declares that a start, worker or message provides it. That is
+    // skipped if the element copes without the variable: the declaration would be a guess, and would hide a warning of `grevy
+    // check`.
     const isOfTemplate =
       read.isConditional === true && by?.job !== undefined && isConnectorJob(by.xml, by.job.type.text);
     const isResult = placed.text?.xml.localName === 'output' && by !== undefined && receivers.has(by.element);

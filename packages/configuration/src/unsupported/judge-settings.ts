@@ -1,9 +1,10 @@
 /**
- * Decides what to do with a given setting that has no effect, because Grevy does not support it or does not read its source.
+ * Decides what to do with a given setting that has no effect, because Grevy does not support it, or does not read the place
+ * where it was given.
  *
  * Invariants:
  *  1. Such a setting stops the start if it concerns security, the cluster configuration or where data is stored, unless the
- *     server already behaves as it requests.
+ *     server already does what the setting asks for.
  *  2. No message quotes a setting's value, because any value may be a secret.
  */
 import { authenticationModeOf, requiresCredentials } from '../authentication-mode.js';

@@ -1,6 +1,6 @@
 /**
- * Traces where secrets occur in the variables that other elements of the process define (ADR 157). It covers the input mappings
- * and input elements of the enclosing scopes, and the output mappings and FEEL scripts of all elements.
+ * Traces where secrets occur in the variables that a connector's task gets from the rest of its process (ADR 157). It covers the
+ * input mappings and input elements of the scopes around the task, and the output mappings and FEEL scripts of all elements.
  */
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { extensionOf, type InputMapping, mappingsOf } from '../gateway/deployed-model.js';

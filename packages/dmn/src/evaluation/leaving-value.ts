@@ -1,6 +1,7 @@
 /**
- * Cleans the result of a decision by removing the context entries whose value is a function. Other functions become null in JSON.
- * It also limits the result's nesting depth, which could otherwise grow with each decision that wraps another's result.
+ * Cleans the result of a decision by removing each context entry whose value is a function. A function in any other place stays,
+ * and becomes null in JSON. The result's nesting depth is limited too, because it could grow with each decision that wraps
+ * another's result.
  */
 import { deeper, FeelFunction, isList, MapContext, type FeelValue, spend } from '@grevy/feel';
 

@@ -26,8 +26,9 @@ interface GrowingGroup {
 export class ChangeGroups {
   readonly #groups: GrowingGroup[] = [];
   /**
-   * The oldest group so far for each kind of change (`likeness`). Changes of one kind may be interleaved with others, because a
-   * batch operation sends several different commands to each instance.
+   * For each kind of change (`likeness`), the group that the next change of that kind may join. Changes arrive from the newest to
+   * the oldest, so that is the oldest group so far. Each kind needs its own entry, because a batch operation interleaves
+   * different commands.
    */
   readonly #oldestByLikeness = new Map<string, GrowingGroup>();
   /** How many of the first groups are known to be complete. */

@@ -155,8 +155,8 @@ async function mergeCommandLog(
 }
 
 /**
- * Returns the date of a command. All shards are queried, because the partition ID comes from the client, and there may be no
- * shard for it.
+ * Returns the date of a command. The partition ID comes from the client, and may name a shard that does not exist. So the query
+ * goes to all shards instead of to that one, and then simply finds nothing.
  */
 async function dateInAnyShard(
   place: CommandPlace,

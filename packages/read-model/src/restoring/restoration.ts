@@ -73,7 +73,8 @@ export class Restoration {
   }
 
   /**
-   * Ends a step and yields the thread. A replica fills a gap on the thread of its partition, which has to keep following the log.
+   * Writes the restored rows and yields the thread. A replica restores missing history on its partition's thread, which must
+   * meanwhile keep following the log.
    */
   async #endStep(): Promise<void> {
     this.#stepBytes = 0;

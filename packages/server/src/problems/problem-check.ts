@@ -58,7 +58,7 @@ export type ProblemQueryName =
 export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'> {
   /** The engine's time. */
   readonly nowMs: number;
-  /** The kinds that are checked together with this one. */
+  /** The kinds of problem that the current run checks. */
   readonly kinds: readonly ProblemKind[];
   /** Runs a query on the read model, across all tenants and processes. */
   readonly ask: <Name extends ProblemQueryName>(

@@ -118,7 +118,9 @@ export interface InstanceCountRow {
 export interface HourlyCountRow {
   readonly definition: number;
   readonly hour: number;
-  /** What this row counts: either a `Measure`, or the instances whose duration falls into one bucket of a histogram. */
+  /**
+   * The number of the statistic that this row counts. It identifies either a `Measure` or one bucket of the duration histogram.
+   */
   readonly measure: number;
   readonly n: number;
 }
