@@ -107,7 +107,7 @@ export const NOTIFICATION_SETTINGS = {
     default: '3m',
     min: 0,
     documentation:
-      'How long jobs must be without a worker before an alert fires. Workers have this long to reconnect after a restart.',
+      'How long a problem that may end by itself must last before an alert fires, such as jobs without a worker or an inbound connector that is not running. Workers have this long to reconnect after a restart.',
   }),
   'grevy.notifications.alerts.clearAfter': duration({
     topic: 'notifications',
