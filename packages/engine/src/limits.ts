@@ -404,7 +404,7 @@ export const MAX_JOB_POLICIES_PER_PROCESS = 100;
 /** The number of jobs that one command examines while it fills a new job queue. */
 export const JOB_QUEUE_PAGE_KEYS = 500;
 
-/** A bulk operation on jobs runs in steps. These are the maximum numbers of jobs that one step examines and changes. */
+/** The recovery of many jobs runs in steps. These are the maximum numbers of jobs that one step examines and changes. */
 export const JOB_RECOVERY_STEP = { examinedJobs: 2_000, changedJobs: 500 } as const;
 
 /**
