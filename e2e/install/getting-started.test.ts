@@ -38,6 +38,8 @@ it('gives the same with pnpm', { timeout: TIMEOUT_MS }, async () => {
   onTestFinished(() => tools.remove(), TIMEOUT_MS);
   await mkdir(join(directory, 'pnpm-shop'));
   const shop = applicationIn(join(directory, 'pnpm-shop'), {
+    // The tutorial is typed in a terminal. In CI, pnpm would refuse to add the new project's tools to the lockfile.
+    CI: 'false',
     XDG_CACHE_HOME: tools.directory,
     XDG_DATA_HOME: tools.directory,
     XDG_STATE_HOME: tools.directory,
