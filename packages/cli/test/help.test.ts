@@ -35,7 +35,7 @@ it('begins the help of every command with one or two examples, and has one line 
   expect(parse(['retry', '1']).helpInformation()).toMatch(/\nConnection: --address and --rest-address.*\n$/);
 });
 
-it('has examples that their commands accept', () => {
+it('has examples that their commands accept', { tags: 'long' }, () => {
   for (const command of commands.filter((each) => nameOf(each) in EXAMPLES)) {
     for (const example of examplesOf(command)) {
       expect.soft(nameOf(parse(wordsOf(example).slice(1))), example).toBe(nameOf(command));
