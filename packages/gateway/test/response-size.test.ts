@@ -44,3 +44,13 @@ test('a job that does not fit is set aside, later ones may still go', () => {
   expect(fitting.map(({ name }) => name)).toEqual([0, 2]);
   expect(tooMany.map(({ name }) => name)).toEqual([1]);
 });
+
+test('the properties that a task listener gets from its headers count towards the limit', () => {
+  const customHeaders = document(JSON.stringify({ 'io.camunda.zeebe:assignee': '名'.repeat(1000) }));
+  const job = VALUE_TYPES.JOB.value.create({ jobKind: 'TASK_LISTENER', customHeaders });
+  const key = makeKey(1, 1);
+  const size = encodeResponse({ jobs: [activatedJob(key, job)] }).length;
+
+  expect(fitIntoMessage([{ key, job }], size).fitting).toHaveLength(1);
+  expect(fitIntoMessage([{ key, job }], size - 1).fitting).toEqual([]);
+});

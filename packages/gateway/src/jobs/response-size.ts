@@ -44,9 +44,11 @@ export function fitIntoMessage<J extends PolledJob>(
 
 /** Returns a cheap upper bound of a job's encoded size, so that jobs have to be measured exactly only near the limit. */
 function upperBound({ job, businessId = '' }: PolledJob): number {
+  // A task listener's job repeats some of its headers as the properties of the user task.
+  const headerCopies = job.jobKind === 'TASK_LISTENER' ? 2 : 1;
   const units =
     job.variables.length +
-    job.customHeaders.length +
+    job.customHeaders.length * headerCopies +
     job.type.length +
     job.worker.length +
     job.bpmnProcessId.length +
