@@ -1,8 +1,14 @@
 // The message of a connector reaches only the inbound elements that have accepted its event (ADR 160).
-import { inboundFingerprintOf, NO_INBOUND_EVENT, NO_KEY, subscriptionPartition } from '@grevy/protocol';
+import {
+  inboundFingerprintOf,
+  NO_INBOUND_EVENT,
+  NO_KEY,
+  noSubscriptionReason,
+  subscriptionPartition,
+} from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { processXml } from '@grevy/test-support/connectors/connector-models';
-import { catchEvent, message, webhook } from '@grevy/test-support/connectors/inbound-models';
+import { catchEvent, message, startEvent, webhook } from '@grevy/test-support/connectors/inbound-models';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 
 const OPEN = webhook('paid');
@@ -94,4 +100,25 @@ it('gives a migrated instance the buffered message that only its new version has
   migrate();
   cluster.deliver();
   expect(received()).toEqual(['{"by":"partner"}']);
+});
+
+it.each([
+  ['a start event', startEvent('hook', GUARDED, 'paid'), message('paid')],
+  ['a waiting instance', catchEvent('hook', GUARDED, 'paid'), message('paid', '=order')],
+])('invents no reason when %s has not accepted the event of a correlation', (_, elements, definition) => {
+  const cluster = new TestCluster(1);
+  const partition = cluster.partition(1);
+  const resource = new TextEncoder().encode(processXml('p', elements, definition));
+  partition.deploy([{ resourceName: 'p.bpmn', resource }]);
+  partition.create('p', '{"order":"a"}');
+  cluster.deliver();
+
+  const response = partition.send('MESSAGE_CORRELATION', 'CORRELATE', NO_KEY, {
+    name: 'paid',
+    correlationKey: 'a',
+    businessId: 'order-1',
+    inbound: { ...NO_INBOUND_EVENT, fingerprints: [inboundFingerprintOf(OPEN)] },
+  });
+
+  expect(response.reason).toBe(noSubscriptionReason({ name: 'paid', correlationKey: 'a' }));
 });

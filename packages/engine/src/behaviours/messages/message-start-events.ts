@@ -84,7 +84,8 @@ export function canStartWithGrant(
   return !isLocked && offerToStart(processing, start, message) !== undefined;
 }
 
-function offerToStart(
+/** Returns undefined if the message comes from an inbound connector, and this start event has not accepted its event. */
+export function offerToStart(
   { state }: Processing,
   { processDefinitionKey, startEventId }: MessageStartEventSubscription['value'],
   message: ValueOf<'MESSAGE'>,

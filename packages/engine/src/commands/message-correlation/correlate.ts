@@ -11,6 +11,7 @@ import {
   type MessageQueueValue,
   type MessageValue,
 } from '@grevy/protocol';
+import { isMessageFor } from '../../behaviours/messages/inbound-events.js';
 import {
   deliverCorrelation,
   publicationRejection,
@@ -19,6 +20,7 @@ import {
   requiredPermissions,
 } from '../../behaviours/messages/message-delivery.js';
 import { enqueueMessage, mustBeQueued } from '../../behaviours/messages/message-queue.js';
+import { offerToStart } from '../../behaviours/messages/message-start-events.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
@@ -99,13 +101,18 @@ function deliveryOfToolCall(
 }
 
 /**
- * Explains why a message has no receiver. If a start event subscribes to the message, the explanation assumes that an active
+ * Explains why a message has no receiver. If a start event accepts the message, the explanation assumes that an active
  * instance already has its correlation key or business id.
  */
-function noReceiverReason({ state }: Processing, message: MessageValue): string {
-  const [locked] = state.messageStartEventSubscriptions.ofMessage(message.tenantId, message.name);
+function noReceiverReason(processing: Processing, message: MessageValue): string {
+  const { messageSubscriptions, messageStartEventSubscriptions } = processing.state;
+  const locked = messageStartEventSubscriptions
+    .ofMessage(message.tenantId, message.name)
+    .find(({ value }) => offerToStart(processing, value, message) !== undefined);
   if (locked === undefined) {
-    const [other] = state.messageSubscriptions.firstWaitingOfEachProcess(addressOf(message), '');
+    const [other] = messageSubscriptions.firstWaitingOfEachProcess(addressOf(message), '', (fingerprint) =>
+      isMessageFor(message, fingerprint),
+    );
     const hint =
       other === undefined || message.businessId === ''
         ? ''
