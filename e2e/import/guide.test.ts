@@ -32,8 +32,8 @@ async function succeed(...args: string[]): Promise<void> {
   expect(exitCode, `grevy ${args.join(' ')}\n${stdout}${stderr}`).toBe(0);
 }
 
-async function jobOf(server): Promise<string> {
-  const jobs = () => search(server, 'jobs', { state: 'CREATED' });
+async function jobOf(server, state: string): Promise<string> {
+  const jobs = () => search(server, 'jobs', { state });
   await expect.poll(jobs).toHaveLength(1);
   return (await jobs())[0].jobKey;
 }
@@ -49,7 +49,8 @@ describe.skipIf(!HAS_RECORDED_ZEEBE)('the guide to moving from Camunda', { timeo
     await succeed(...check, ...accepted);
     for (const args of step('apply rehearsal')) await succeed(...args, ...accepted);
 
-    const completion = await send(server, 'POST', `/jobs/${await jobOf(server)}/completion`, { body: {} });
+    const jobKey = await jobOf(server, 'CREATED');
+    const completion = await send(server, 'POST', `/jobs/${jobKey}/completion`, { body: {} });
     expect(completion.status).toBe(503);
   });
 
@@ -63,6 +64,7 @@ describe.skipIf(!HAS_RECORDED_ZEEBE)('the guide to moving from Camunda', { timeo
     await succeed(...read, '--positions', positions);
     for (const args of [check, ...step('apply bundle'), ...step('import release')]) await succeed(...args);
 
-    await call(server, 'POST', `/jobs/${await jobOf(server)}/completion`, {});
+    // A worker had the job in Zeebe. Its deadline has passed, so the job times out as soon as the import is released.
+    await call(server, 'POST', `/jobs/${await jobOf(server, 'TIMED_OUT')}/completion`, {});
   });
 });
