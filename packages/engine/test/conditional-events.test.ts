@@ -76,3 +76,23 @@ test('triggers that multiply stop with an incident, and resolving it catches up 
   driver.send('INCIDENT', 'RESOLVE', incidents[0][0], {});
   expect(completions(driver, 'p')).toBe(1);
 });
+
+test('an interrupting event sub-process that a client has started runs again if its last step makes its condition true', () => {
+  const driver = new EngineDriver();
+  const model = `process p
+    start: startEvent
+    handler: subProcess triggeredByEvent=true {
+      changed: startEvent interrupting=true condition="=x > 1"
+      raise: scriptTask script="=2" result=x
+      f1: changed -> raise
+    }`;
+  driver.deploy([{ resourceName: 'p.bpmn', resource: new TextEncoder().encode(modelToXml(model)) }]);
+
+  driver.send('PROCESS_INSTANCE_CREATION', 'CREATE', NO_KEY, {
+    bpmnProcessId: 'p',
+    startInstructions: [{ elementId: 'raise' }],
+  });
+
+  expect(['changed', 'raise', 'p'].map((id) => completions(driver, id))).toEqual([1, 2, 1]);
+  expect(replayedState(driver).tables.dump()).toEqual(driver.state.tables.dump());
+});

@@ -20,6 +20,10 @@ import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-
 import { isAbandoned } from '../behaviours/activities/called-processes.js';
 import { releaseThrowEvent } from '../behaviours/events/compensation-handlers.js';
 import { recordCompletion } from '../behaviours/events/compensation-subscriptions.js';
+import {
+  activateInterruptingEventSubProcess,
+  awaitsConditionalEventSubProcess,
+} from '../behaviours/events/event-sub-processes.js';
 import { subscribeToEvents, unsubscribeFromEvents } from '../behaviours/events/event-subscriptions.js';
 import { startNextListener } from '../behaviours/jobs/execution-listeners.js';
 import { raiseIncident, resolveElementIncident } from '../behaviours/incidents/incidents.js';
@@ -154,7 +158,8 @@ function completeAndLeave(context: ElementContext, flows: readonly SequenceFlow[
   const end = container.beforePathCompletes(scope, context);
   if (isFailure(end)) return end;
   if (!writeCompleted(context)) return undefined;
-  container.afterPathCompleted(scope, end);
+  if (awaitsConditionalEventSubProcess(scope)) activateInterruptingEventSubProcess(scope);
+  else container.afterPathCompleted(scope, end);
   if (context.process.hasInclusiveJoin) fireInclusiveJoins(context.processing, scope.key);
   return undefined;
 }

@@ -43,3 +43,16 @@ export function activateInterruptingEventSubProcess(scope: ElementContext): void
   const element = scope.process.elementsById.get(interruptingElementId);
   if (element?.elementType === 'EVENT_SUB_PROCESS') activateChild(scope, element);
 }
+
+/**
+ * Whether the scope has no child left, but has yet to start the conditional event sub-process that has interrupted it. This happens
+ * if a client has activated that sub-process earlier, and that instance completes before its termination is processed.
+ */
+export function awaitsConditionalEventSubProcess(scope: ElementContext): boolean {
+  const { interruptingElementId, eventScope, childCount } = scope.processing.state.instanceOf(scope.key);
+  if (interruptingElementId === '' || childCount > 0) return false;
+  const element = scope.process.elementsById.get(interruptingElementId);
+  if (element?.elementType !== 'EVENT_SUB_PROCESS' || element.startEvent.eventType !== 'CONDITIONAL')
+    return false;
+  return eventScope.triggers.some(({ targetElementId }) => targetElementId === element.startEvent.id);
+}
