@@ -243,3 +243,16 @@ describe('a loop whose mapping replaces the item', () => {
     expect(itemsIn(scene.retry({ 'v[2]': 5 }))).toEqual([10, 50]);
   });
 });
+
+it.each([
+  ['with', true],
+  ['without', false],
+])('accepts edits of all fields of a running row %s a refresh', (_, refreshesCopies) => {
+  const items = [
+    { phone: '030', price: 10 },
+    { phone: '040', price: 20 },
+  ];
+  const edits = { 'items[1].phone': '050', 'items[1].price': 30 };
+
+  expect(new Scene(task(LOOP), { items }).edit(edits, { refreshesCopies }).reason).toBeUndefined();
+});

@@ -53,6 +53,12 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     test: 'a kept message is erased with the next case that awaited it, on 3 brokers',
     fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
   },
+  {
+    file: 'packages/engine/test/edited-loops.test.ts',
+    test: 'accepts edits of all fields of a running row without a refresh',
+    fault:
+      'A row that loses all its distinguishing values counts as replaced, even if the edits name its fields.',
+  },
   ...['find:{claimNo}', 'tag:urgent'].map((line) => ({
     file: 'e2e/history/long-history.test.ts',
     test: `Search among all tags: ${line}`,
