@@ -4,7 +4,7 @@
 # The server's image has the directories of both Zeebe's and Camunda's images, so that volumes and configuration files
 # can be mounted at the same paths as in either of them.
 
-ARG NODE_IMAGE=docker.io/library/node:24-bookworm-slim
+ARG NODE_IMAGE=docker.io/library/node:26-bookworm-slim
 ARG NATS_IMAGE=docker.io/library/nats:2.15.3
 
 FROM ${NATS_IMAGE} AS nats
@@ -20,10 +20,6 @@ RUN if [ -n "$ARCHIVE" ]; then cp "$ARCHIVE" /tmp/grevy-release.tgz; else \
       GREVY_COMMIT=$COMMIT npm ci --no-audit --no-fund && npm pack --workspace packages/grevy --pack-destination /tmp; \
     fi \
  && npm install --global --prefix /usr/local/zeebe --ignore-scripts --no-audit --no-fund /tmp/grevy-*.tgz
-# The SQLite package of @photostructure is a third of the installation. It is removed if Node.js has a recent SQLite built in,
-# because Grevy then never loads it.
-RUN if node -e "require('node:sqlite'); assert(process.versions.sqlite.localeCompare('3.53.0', 'en', { numeric: true }) >= 0)"; \
-    then rm -r /usr/local/zeebe/lib/node_modules/grevy/node_modules/@photostructure; fi
 
 FROM ${NODE_IMAGE} AS test-engine
 COPY --from=package /usr/local/zeebe /usr/local/zeebe

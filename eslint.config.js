@@ -16,13 +16,14 @@ const ALLOWED_IMPORTS = {
   identity: ['protocol'],
   runtime: ['protocol'],
   feel: [],
-  xml: [],
+  /** Of `protocol` only `@grevy/protocol/text`. */
+  xml: ['protocol'],
   dmn: ['feel', 'xml'],
   forms: ['feel'],
   bpmn: ['feel', 'xml', 'forms'],
   engine: ['protocol', 'identity', 'feel', 'dmn', 'forms', 'bpmn'],
   log: ['protocol', 'runtime'],
-  store: ['protocol'],
+  store: ['protocol', 'runtime'],
   'exporter-api': ['protocol', 'runtime'],
   scaling: ['protocol', 'runtime'],
   management: ['protocol', 'runtime', 'scaling'],
@@ -47,7 +48,7 @@ const ALLOWED_IMPORTS = {
   /** Of `bpmn` only `@grevy/bpmn/document`, because an imported definition need not be executable. */
   'read-model': ['protocol', 'identity', 'runtime', 'xml', 'bpmn', 'exporter-api', 'api'],
   rest: ['protocol', 'identity', 'runtime', 'gateway', 'api', 'read-model'],
-  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `masked-placeholder`, `message-of`, `resource-name`, `restored-copy` and `transfer-progress` of `@grevy/protocol`. */
+  /** Of `api` the types and the subpaths, of `testing` the types of what `grevy coverage` and `grevy replay --all` have found. Besides them `error-reason`, `masked-placeholder`, `message-of`, `resource-name`, `restored-copy` and `transfer-progress` of `@grevy/protocol`. */
   monitor: ['feel', 'forms', 'bpmn', 'api', 'testing'],
   'exporters/jsonl': ['protocol', 'exporter-api'],
   'exporters/debug': ['protocol', 'exporter-api'],
@@ -126,12 +127,15 @@ const ALLOWED_IMPORTS = {
     'exporter-postgresql',
     'exporter-webhook',
   ],
+  /** Of `cluster` only the subpaths `server-program` and `reserved-port`. */
   cli: [
+    'cluster',
     'exporter-postgresql',
     'protocol',
     'runtime',
     'xml',
     'feel',
+    'forms',
     'dmn',
     'bpmn',
     'configuration',

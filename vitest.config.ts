@@ -26,17 +26,11 @@ const EVERY_TIER = {
   server: { deps: { external: [/\/packages\/.*\/dist\//] } },
 };
 
-/**
- * Most code of a unit test runs too briefly to repay its optimization, and most objects die young. Together the flags save a
- * seventh of the processor time. Only Node.js 20 has the last one.
- */
-const V8_FLAGS = [
-  '--min-semi-space-size=64',
-  '--max-semi-space-size=64',
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : []),
-];
+/** Most objects of a unit test die young, so a large young generation saves processor time. */
+const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
 const tier = (name: string, settings = {}) => ({
+  extends: false,
   plugins: [builtModules()],
   test: {
     ...EVERY_TIER,

@@ -13,9 +13,9 @@ updates:
       patches:
         update-types: [patch]
     ignore:
-      # From 1.6.0 it needs Node-API 10 without declaring that, and crashes Node.js 20.
-      - dependency-name: fs-native-extensions
-        versions: ['>=1.6.0']
+      # From 1000.0.0 it runs the commands that a value such as $(…) names, but users' text has to stay text.
+      - dependency-name: dotenv-expand
+        versions: ['>=1000.0.0']
 
   - package-ecosystem: github-actions
     directory: /

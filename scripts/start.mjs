@@ -22,9 +22,9 @@ await import('../packages/grevy/dist/main.js');
 /** Whether the environment or the configuration file names an address, which the flag would override. */
 async function namesOtherHost() {
   const { ConfigurationError, readConfiguration, SETTINGS } = await import('@grevy/configuration');
-  const { configurationFile } = await import('../packages/server/dist/configuration/configuration-file.js');
-  const { values } = parseArgs({ options: { config: { type: 'string' } }, strict: false });
-  const file = configurationFile(typeof values.config === 'string' ? values.config : undefined, process.env);
+  const { configurationFiles } = await import('../packages/server/dist/configuration/configuration-file.js');
+  const { values } = parseArgs({ options: { config: { type: 'string', multiple: true } }, strict: false });
+  const file = configurationFiles(values.config?.map(String), process.env);
   try {
     const { configuration } = readConfiguration({ file, environment: process.env });
     return ['zeebe.broker.gateway.network.host', 'zeebe.broker.network.host']

@@ -26,7 +26,7 @@ jobs:
         shard: [1, 2, 3, 4]
     # .ci/install needs Debian 12 and root. Some tests create network namespaces, and killed servers need a parent that reaps them.
     container:
-      image: node:20-bookworm
+      image: node:26-bookworm
       options: --init --privileged --shm-size 2g
     steps:
       - uses: actions/checkout@v5
@@ -35,14 +35,18 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - run: git config --global --add safe.directory '*'
-      - run: apt-get update -q && apt-get install -q -y --no-install-recommends maven openjdk-17-jdk-headless python3-pip python3-venv
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: actions/setup-go@v6
         with:
-          go-version: '1.26'
+          go-version: '1.27'
           cache: false
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - run: micromamba create -q -y -p /opt/tools -c conda-forge python=3.15 maven=3.10 gcc=16 && echo /opt/tools/bin >> "$GITHUB_PATH"
       - run: npm run test:data
       - run: .ci/run
         env:
@@ -62,8 +66,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          # Unit tests delete a database right after closing it, which on Windows needs the SQLite of Node.js (ADR 117).
-          node-version: 24
+          node-version: 26
           check-latest: true
       - run: npm ci
       - run: npm test
@@ -79,7 +82,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - run: npm ci
       # Runs npm audit, and keeps the findings for installed and bundled libraries.
       - run: npm run advisories
@@ -102,6 +105,6 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
       - run: npm ci
       - run: npm run ${{ matrix.command }}

@@ -2,13 +2,10 @@
 // at the end. INSTANCES and CLUSTER_INSTANCES size the loads, RETENTION_SECONDS the phase with retention, and PHASE_SECONDS its
 // warm-up and the phases with loops and with jobs.
 import { execFileSync } from 'node:child_process';
-import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { GrevyClient } from '@grevy/client';
 import { DEFAULT_RETENTION_MS } from '../../packages/read-model/dist/limits.js';
-import { connect } from '../../packages/read-model/dist/storage/sqlite.js';
 import { modelToXml } from '../../packages/simulator/dist/model-language.js';
 import { randomFields, randomOrder } from '../harness/random-values.mjs';
 import { print } from '../harness/result.mjs';
@@ -80,20 +77,6 @@ async function measured({ server, startTimes }, work) {
   return figures;
 }
 
-/** The orders in the files of each broker. A search would reach only one replica. */
-function storedOrders({ directory, managementPorts }) {
-  return managementPorts.map((_, nodeId) => {
-    const data = join(directory, `data-${nodeId}`);
-    const files = readdirSync(data, { recursive: true }).filter((name) => name.endsWith('read-model.db'));
-    return files.reduce((sum, file) => {
-      const database = connect(join(data, file), true);
-      const { count } = database.prepare('SELECT count(endedMs) AS count FROM processInstances').get();
-      database.close();
-      return sum + count;
-    }, 0);
-  });
-}
-
 /** The rate at which the history catches up after a pause, while nothing else runs. */
 async function historyAlone(run, count) {
   await manage(run.server, 'exporting/pause');
@@ -115,7 +98,7 @@ async function bulk(run, count) {
   await run.server.whenHistoryIsWritten();
   const catchUpSeconds = round((performance.now() - endedAt) / 1_000, 0);
   const historyAlonePerSecond = await historyAlone(run, Math.ceil(count / 30));
-  const stored = storedOrders(run.server);
+  const stored = run.server.endedInstances();
   if (stored.some((each) => each !== run.startTimes.length))
     throw new Error(`${run.startTimes.length} orders were acknowledged, but the brokers have ${stored}.`);
   const shareOfHistoryAlone = round(tenths.at(-1).perSecond / historyAlonePerSecond);
@@ -170,7 +153,7 @@ async function withRetention(run) {
   await load(PHASE_MS);
   const counts = async () => {
     await server.whenHistoryIsWritten();
-    return [startTimes.length, startTimes.length - storedOrders(server)[0]];
+    return [startTimes.length, startTimes.length - server.endedInstances()[0]];
   };
   const before = await counts();
   const startedAt = performance.now();
@@ -226,7 +209,7 @@ async function jobs({ client, server }) {
 function slowHistory() {
   const library = fileURLToPath(new URL('../../.cache/bench/slow-history.so', import.meta.url));
   const source = fileURLToPath(new URL('slow-history.c', import.meta.url));
-  execFileSync('cc', ['-shared', '-fPIC', '-o', library, source]);
+  execFileSync('cc', ['-std=c23', '-shared', '-fPIC', '-o', library, source]);
   return { LD_PRELOAD: library };
 }
 

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 ssize_t pwrite64(int fd, const void *bytes, size_t length, off64_t offset) {
-  static __thread unsigned writes;
+  static thread_local unsigned writes;
   if (++writes % 100 == 0) {
     char link[32], path[4096] = "";
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);

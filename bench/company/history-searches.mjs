@@ -36,6 +36,7 @@ const OF_INSTANCES = [
   'businessId:{claimNo}',
   'tag:portal',
   'key:{processInstanceKey}',
+  'except:{processInstanceKey}',
   'parent:{processInstanceKey}',
   'parent:none',
   'element:pay',

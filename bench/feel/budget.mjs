@@ -1,7 +1,10 @@
 // Calibrates FEEL's budget (ADR 20): repeats each kind of work until a budget is spent, and prints its CPU time as a multiple
 // of the time that the budget stands for. With MEMORY=1, keeps the results until the default budget ends the evaluation.
 import { getHeapStatistics } from 'node:v8';
-import { compile, DEFAULT_MAX_STEPS, fromJson, STEPS_PER_MS } from '../../packages/feel/dist/index.js';
+import { chargedNode, compileKind } from '../../packages/feel/dist/compiler/compile-node.js';
+import { FeelExpression } from '../../packages/feel/dist/expression.js';
+import { DEFAULT_MAX_STEPS, fromJson, STEPS_PER_MS } from '../../packages/feel/dist/index.js';
+import { readExpression } from '../../packages/feel/dist/parser/grammar.js';
 import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { selected, sizeOf } from '../harness/settings.mjs';
@@ -40,12 +43,16 @@ const WORK = `i; i + 1 > 2 and i < 5; if i in (1, [2..5]) then 1 else 2; f(i); [
   matches("ab", "b"); matches(text, "^(a|b)*c"); matches("a", "[\\\\p{L}a-z]+" + string(i), "i"); matches("a", "(")
   matches(text, string join(for a in 1..900 return "(a)") + "b"); split(text, "a"); extract(text, "."); replace(text, "a", "$0$0")`;
 
+/** Compiles without the reuse of results, which would leave out most of the work. */
+const compile = (node) => chargedNode(compileKind(node, compile));
+
 function measure(work, steps) {
   const loop = isOfMemory
     ? `for i in 1..2000000000 return ${work}`
     : `some i in 1..2000000000 satisfies (${work}) instance of none`;
-  const { expression, failure } = compile(`{${CONSTANTS}, result: ${loop}}`);
+  const { node, failure } = readExpression(`{${CONSTANTS}, result: ${loop}}`);
   if (failure !== undefined) throw new Error(failure.message);
+  const expression = new FeelExpression(work, [], compile(node));
   const lookup = (name) => (name in VARIABLES ? fromJson(JSON.stringify(VARIABLES[name])) : undefined);
   let spent = 0;
   const budget = { steps, onSpent: (taken) => (spent = taken) };

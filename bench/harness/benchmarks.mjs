@@ -19,11 +19,26 @@ export const BENCHMARKS = {
     flags: ['--single-threaded', '--expose-gc', '--max-old-space-size=512'],
     quick: { BUDGET_MS: 1 },
   },
+  'feel-lists': { file: 'feel/lists.mjs', quick: { ROWS: 20, ROUNDS: 1, PRODUCTS: 'grevy' } },
   dmn: { file: 'dmn/decision-table.mjs', quick: { CALLS: 20 } },
   'unit-tests': { file: 'testing/unit-tests.mjs', quick: { TESTS: 3 } },
   'save-to-deploy': { file: 'testing/save-to-deploy.mjs', quick: { SAVES: 1 } },
+  projects: {
+    file: 'testing/projects.mjs',
+    quick: { TESTED_MODELS: 2, SAVED_MODELS: 2, CHECKED_MODELS: 2, TESTS: 1, SAVES: 1, PRODUCTS: 'grevy' },
+    isSlow: true,
+  },
   calls: { file: 'gateway/calls.mjs', quick: { CALLS: 100, ROUNDS: 1 } },
   gateway: { file: 'gateway/long-polls.mjs', quick: { POLLS: 50 } },
+  members: {
+    file: 'gateway/members.mjs',
+    quick: { USERS: 20, CHANGES: 20, ROUNDS: 1, PRODUCTS: 'grevy' },
+    isSlow: true,
+  },
+  'single-job-polls': {
+    file: 'gateway/single-job-polls.mjs',
+    quick: { JOBS: 20, ROUNDS: 1, PRODUCTS: 'grevy' },
+  },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
   'next-step': {
     file: 'read-model/next-step.mjs',
@@ -66,6 +81,12 @@ export const BENCHMARKS = {
     quick: { ONLY: 'server', INSTANCES: 10_000, PHASE_SECONDS: 0.5, RETENTION_SECONDS: 1 },
     isSlow: true,
   },
+  'bulk-commands': {
+    file: 'bulk/commands.mjs',
+    quick: { INCIDENTS: 10, LISTED: 5, ITEMS: 10, PRODUCTS: 'grevy' },
+    isSlow: true,
+  },
+  repairs: { file: 'bulk/repairs.mjs', quick: { ITEMS: 2 }, isSlow: true },
   overload: {
     file: 'side-by-side/overload.mjs',
     quick: {
@@ -93,6 +114,12 @@ export const BENCHMARKS = {
   'housekeeping-under-load': {
     file: 'housekeeping/under-load.mjs',
     quick: { PRODUCTS: 'grevy', LOG_MB: 1, DOCUMENTS: 10, IN_FLIGHT: 4 },
+    needs: 'micromamba',
+    isSlow: true,
+  },
+  expiry: {
+    file: 'housekeeping/expiry.mjs',
+    quick: { PRODUCTS: 'grevy', ORDERS: 300, BEFORE_SECONDS: 1 },
     needs: 'micromamba',
     isSlow: true,
   },

@@ -94,17 +94,18 @@ export function startProgram(args, env) {
 }
 
 /** Resolves when a command of `grevy` has succeeded. */
-export async function runGrevy(args, env) {
-  const { child, failure } = spawnNode([GREVY, ...args], env);
+export async function runGrevy(args, env, main = GREVY) {
+  const { child, failure } = spawnNode([main, ...args], env);
   const [code] = await once(child, 'close');
   if (code !== 0) throw failure(code);
 }
 
-/** By default a broker with an empty data directory. `flags` are those of its Node.js. */
+/** By default a broker with an empty data directory. `flags` are those of its Node.js, and `main` may name another release. */
 export async function startServer({
   args = ['start', '--data', temporaryDirectory()],
   env,
   flags = [],
+  main = GREVY,
 } = {}) {
   const [grpcPort, restPort, managementPort] = [await freePort(), await freePort(), await freePort()];
   const network = [
@@ -117,7 +118,7 @@ export async function startServer({
     '--management-port',
     managementPort,
   ];
-  const server = await startProgram([...SERVER_FLAGS, ...flags, GREVY, ...args, ...network], env);
+  const server = await startProgram([...SERVER_FLAGS, ...flags, main, ...args, ...network], env);
   return Object.assign(server, {
     grpcPort,
     address: `127.0.0.1:${grpcPort}`,

@@ -22,7 +22,6 @@ const PRODUCTS = {
   [LATEST_RELEASE]: (profile) => grevy(buildReleased(LATEST_RELEASE), profile),
   [NANO_BPM]: nanoBpm,
   'with-sign-in': () => grevy(CHECKOUT, { ...PROFILE, signIn: true }),
-  'on-node-20': () => grevy(CHECKOUT, { ...PROFILE, node: '20' }),
 };
 export const DEFAULT_PRODUCTS = ['grevy', LATEST_RELEASE, NANO_BPM];
 

@@ -10,7 +10,7 @@ const SLOW_SYNC = fileURLToPath(
   new URL('../../packages/test-support/processes/slow-sync.c', import.meta.url),
 );
 /** The version in the Dockerfile. */
-const NODE_OF_IMAGE = '24';
+const NODE_OF_IMAGE = '26';
 
 const PROFILES = {
   defaults: { signIn: false, syncMs: 0, roundTripMs: 0 },
@@ -37,7 +37,7 @@ export function nodeCommand({ node, syncMs }) {
   if (syncMs === 0) return [program];
   const slowSync = join(CACHE, 'slow-sync');
   if (!existsSync(slowSync) || statSync(slowSync).mtimeMs < statSync(SLOW_SYNC).mtimeMs)
-    execFileSync('cc', ['-pthread', '-o', slowSync, SLOW_SYNC]);
+    execFileSync('cc', ['-std=c23', '-pthread', '-o', slowSync, SLOW_SYNC]);
   delaySyncs(syncMs);
   return [slowSync, SYNC_DELAY, program];
 }

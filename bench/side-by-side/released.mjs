@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const LATEST_RELEASE = '6c1325e7';
+export const LATEST_RELEASE = 'f17583a4';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 function run(command, args, options) {
@@ -28,4 +28,11 @@ export function buildReleased(commit) {
   run('npm', ['run', 'build'], { cwd: folder });
   writeFileSync(built, '');
   return folder;
+}
+
+/** The name and the bundle's folder of each product in PRODUCTS: `grevy` for this version, or a commit. */
+export function comparedBundles() {
+  return (process.env.PRODUCTS ?? `grevy,${LATEST_RELEASE}`)
+    .split(',')
+    .map((name) => [name, join(name === 'grevy' ? root : buildReleased(name), 'packages/grevy/dist')]);
 }

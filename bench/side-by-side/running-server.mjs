@@ -89,16 +89,18 @@ export class RunningServer {
   /** The size of one broker's history. The pages are counted, because the newest ones are still in the write-ahead log. */
   historyKb() {
     if (this.managementPorts.length === 0) return undefined;
-    const data = join(this.directory, 'data-0');
-    const files = readdirSync(data, { recursive: true }).filter((name) => name.endsWith('read-model.db'));
-    return files.reduce((sum, file) => {
-      const database = openDatabase(join(data, file), true);
-      const { bytes } = database
-        .prepare('SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size')
-        .get();
-      database.close();
-      return sum + bytes / 1_000;
-    }, 0);
+    return (
+      this.#sumOfHistory(
+        0,
+        'SELECT page_count * page_size AS value FROM pragma_page_count, pragma_page_size',
+      ) / 1_000
+    );
+  }
+
+  /** The ended instances in the history of each broker. A search would reach only one replica. */
+  endedInstances() {
+    const sql = 'SELECT count(endedMs) AS value FROM processInstances';
+    return this.managementPorts.map((_, nodeId) => this.#sumOfHistory(nodeId, sql));
   }
 
   /** The appends of all leaders since their start. */
@@ -157,6 +159,17 @@ export class RunningServer {
     for (const pid of this.#pids) process.kill(pid, 'SIGKILL');
     await Promise.all(this.#programs.map(({ exited }) => exited));
     rmSync(this.directory, { recursive: true, force: true, maxRetries: 5 });
+  }
+
+  #sumOfHistory(nodeId, sql) {
+    const data = join(this.directory, `data-${nodeId}`);
+    const files = readdirSync(data, { recursive: true }).filter((name) => name.endsWith('read-model.db'));
+    return files.reduce((sum, file) => {
+      const database = openDatabase(join(data, file), true);
+      const { value } = database.prepare(sql).get();
+      database.close();
+      return sum + value;
+    }, 0);
   }
 
   async #sumOfMetric(name) {

@@ -1,5 +1,5 @@
 // Fails an upgrade or a rollback whose settings are invalid, or whose values do not describe the running cluster (ADR 250).
-// It runs in the image that the values name, so it uses only commands that 1.0.0 has.
+// It runs in the image that the values name, so it uses only commands that the previous release has.
 import { spawnSync } from 'node:child_process';
 
 const [address, size, partitionCount, replicationFactor] = process.argv.slice(1);

@@ -67,7 +67,11 @@ restore:
   # or a broker that gets a new volume later tries to restore the backup again.
   backupId: ''
   # Set this to rehearse a restore. The restored cluster then runs no exporters, connectors, notifications or backups.
+  # It also gets nothing that would compete with production: no Ingress, load balancer, alert rules or dashboard.
+  # After `grevy copy release`, set this to false again.
   copy: false
+  # Set this to apply `ingress`, `service` and `grpcService` to a copy as well. Give the copy its own hosts and addresses there.
+  expose: false
 
 # Before an upgrade or a rollback changes anything, a Job loads the new settings in the new image. It also checks that clusterSize,
 # partitionCount and replicationFactor match the running cluster.
@@ -162,5 +166,6 @@ securityContext:
 # How long a deleted pod keeps serving, so that Services and load balancers have time to stop sending it new connections.
 shutdownDelaySeconds: 5
 
-# Do not set this value. The chart uses it to notice that `--reuse-values` has kept the defaults of an older chart, and adds the newer ones.
+# Do not set this value. The chart uses it to reject the defaults of an older chart, which `helm upgrade --reuse-values` keeps.
+# Upgrade with `--reset-then-reuse-values` in that case. Raise it, here and in the schema, with each new default that is not empty.
 defaultsVersion: 2

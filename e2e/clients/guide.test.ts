@@ -1,18 +1,21 @@
 // Follows the guide to workers in Java, Go and Python: saves its files, builds them with its commands, and runs them.
-import { spawn } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { isInstalled } from '@grevy/test-support/clients/toolchains';
 import { CLIENT_ID, CLIENT_SECRET, OidcIssuer } from '@grevy/test-support/mocks/oidc-issuer';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
-import { ENTRIES, startProgram } from '@grevy/test-support/processes/run-program';
+import { delayedLineTo } from '@grevy/test-support/network/delayed-line';
+import { ENTRIES, run, startProgram } from '@grevy/test-support/processes/run-program';
 import { execute, maven } from '@grevy/test-support/processes/tool-cache';
 import { CLIENTS_GUIDE, FILE_NAME } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
+import { send } from '@grevy/test-support/rest/rest-calls';
 import {
   FREE_PORTS,
   startServer,
@@ -97,6 +100,8 @@ async function expectToWork(script: string, directory: string, variables = {}) {
   await vi.waitUntil(() => result.test(output) || program.exitCode !== null, { timeout: 120_000 });
   expect(output).toMatch(result);
   expect(output).toContain('Charging 10');
+  if (directory.endsWith('Spring-Boot'))
+    expect(output, 'the log').toMatch(/INFO .*io\.camunda|INFO .*i\.c\./);
   expect(program.exitCode, output).toBeNull();
 }
 
@@ -104,7 +109,7 @@ describe.skipIf(!hasOpenssl)('the guide to workers in other languages', { timeou
   let issuer: OidcIssuer;
   const servers: Record<string, RunningServer> = {};
 
-  /** The program has the two roles that the guide names, and that with which the test deploys the process. */
+  /** The program has the roles that the guide names, for all processes. */
   function securedBy(
     method: 'basic' | 'oidc',
     kindOfMember: string,
@@ -174,6 +179,26 @@ describe.skipIf(!hasOpenssl)('the guide to workers in other languages', { timeou
     expect(response.resume().statusCode).toBe(401);
   });
 
+  it('names roles with which a program deploys, starts an instance and publishes a message', async () => {
+    const [roles, model] = ['roles.yaml', 'order.bpmn'].map((name) => join(root, name));
+    writeFileSync(roles, blocksOf('Sign in').find(({ kind }) => kind === 'yaml').text);
+    const server = await startServer(['--ephemeral', '--config', roles], {
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_USERNAME: 'payments',
+      CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: PASSWORD,
+    });
+    onTestFinished(async () => void (await server.stop()));
+    const env = {
+      ZEEBE_ADDRESS: server.address,
+      ZEEBE_REST_ADDRESS: server.restAddress,
+      ...variablesOf('Go', { Username: 'payments', Password: PASSWORD }),
+    };
+    const publish = (name: string) => ['publish', 'message', name, '--correlation-key', 'A-1'];
+
+    for (const args of [['deploy', model], ['create', 'order'], publish('payment-received')])
+      expect(await run('grevy', args, { env })).toMatchObject({ exitCode: 0 });
+    expect((await run('grevy', publish('unlisted'), { env })).stderr).toContain('PERMISSION_DENIED');
+  });
+
   for (const [language, { tools, scheme }] of Object.entries(LANGUAGES)) {
     const hasTools = (await Promise.all(tools.map(isInstalled))).every(Boolean);
 
@@ -201,7 +226,51 @@ describe.skipIf(!hasOpenssl)('the guide to workers in other languages', { timeou
         });
       });
 
+      if (language === 'Java') {
+        it('starts one instance for an order, although the response to its first start is lost', async () => {
+          const section = 'Start an instance exactly once';
+          await follow(section, directory, servers.open);
+          const line = await delayedLineTo(Number(servers.open.address.split(':')[1]), 1_000);
+          const start = async (address: string, order: string) => {
+            const script = backgroundScriptOf(section)
+              .replace('localhost:26500', address)
+              .replace('order-1042', order);
+            const { stdout } = await promisify(execFile)('bash', ['-c', script], { cwd: directory });
+            return /^Started (\d+)$/m.exec(stdout)[1];
+          };
+
+          const [resent] = await Promise.all([
+            start(line.address, 'order-1'),
+            line.holds('<default>').then(line.cut),
+          ]);
+          const next = await start(servers.open.address, 'order-2');
+
+          const search = { body: { filter: { name: 'orderId' } } };
+          const instances = async () =>
+            (await send(servers.open, 'POST', '/variables/search', search)).body.items.map(
+              ({ processInstanceKey }) => processInstanceKey,
+            );
+          await expect.poll(instances, { timeout: 30_000 }).toEqual([resent, next]);
+        });
+      }
+
       if (language !== 'Spring Boot') return;
+      it('names its worker after the pod', async () => {
+        const section = 'Name the worker after its pod';
+        await expectToWork(backgroundScriptOf(section), directory, { HOSTNAME: 'payments-7' });
+
+        const search = { body: { filter: { worker: 'payments-7' } } };
+        const jobs = async () => (await send(servers.open, 'POST', '/jobs/search', search)).body.items;
+        await expect
+          .poll(jobs, { timeout: 30_000 })
+          .toContainEqual(expect.objectContaining({ type: 'charge-card' }));
+        await follow(section, directory, servers.open, {
+          HOME: root,
+          ZEEBE_ADDRESS: `grpc://${servers.open.address}`,
+          ZEEBE_REST_ADDRESS: `http://${servers.open.restAddress}`,
+        });
+      });
+
       it('passes its test with Camunda Process Test', async () => {
         const section = 'Test with Camunda Process Test';
         const args = backgroundScriptOf(section).trim().split(' ').slice(2);

@@ -286,7 +286,9 @@ function comparable({ exitCode, stdout, stderr }: Finished): unknown {
         .replace(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d /, 'DATE ')
         .replace(/PT[\d.]+S/, 'TIME')
         // The original names the name server.
-        .replace(/ on \S+: no such host/, ': no such host'),
+        .replace(/ on \S+: no such host/, ': no such host')
+        // Each program gives the reason in the words of its own JSON parser.
+        .replace(/(requires a JSON object, got "(?:[^"\\]|\\.)*"): \S[^]*/, '$1: REASON'),
     ),
   };
 }

@@ -1,8 +1,8 @@
 // Each kind of file that a broker of a cluster keeps outside of NATS is damaged while the broker is stopped.
 // GREVY_DAMAGES says how many of the cases run.
-import { execFileSync } from 'node:child_process';
 import { copyFileSync, readFileSync, rmSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
 import { shortenLog } from '@grevy/test-support/cluster/shorten-log';
@@ -60,11 +60,9 @@ describe.skipIf(NATS_SERVER === undefined)('one replica', { timeout: 240_000 }, 
   }, 180_000);
   afterAll(() => cluster.destroy());
 
-  /** Runs in a process of its own, because a closed connection may keep its locks until it is garbage collected. */
   function query(sql: string): string {
-    const script = `const [, file, sql] = process.argv;
-      Object.values(new (require('@photostructure/sqlite').DatabaseSync)(file).prepare(sql).get()).join()`;
-    return execFileSync(process.execPath, ['-p', script, pathOf(HISTORY), sql], { encoding: 'utf8' }).trim();
+    using database = new DatabaseSync(pathOf(HISTORY));
+    return Object.values(database.prepare(sql).get()).join();
   }
 
   test.each(CASES.slice(0, Number(process.env['GREVY_DAMAGES'] ?? 2)))(

@@ -102,9 +102,9 @@ it('is unhealthy and answers searches with 503 while the read model cannot be wr
     `CREATE TRIGGER fault BEFORE INSERT ON processInstances BEGIN SELECT RAISE(FAIL, 'a fault'); END`,
   );
   await createInstances(server.address, 3);
-  await expect.poll(search).toEqual([503, undefined, 503]);
+  await expect.poll(() => search()).toEqual([503, undefined, 503]);
   database.exec('DROP TRIGGER fault');
-  await expect.poll(search).toEqual([200, 3, 204]);
+  await expect.poll(() => search()).toEqual([200, 3, 204]);
 
   database.exec('ALTER TABLE processInstances RENAME TO elsewhere');
   expect(await search()).toEqual([503, undefined, 503]);

@@ -39,7 +39,9 @@ it.skipIf(NATS_SERVER === undefined)(
     const production = await RunningCluster.start(options);
     onTestFinished(() => production.destroy());
     const backup = ['backup', 'create', '1', '--management-address', production.broker(0).managementAddress];
-    expect(await run('grevy', backup)).toMatchObject({ exitCode: 0 });
+    await production.whenLeadersAreKnownTo(0);
+    const { exitCode, stderr } = await run('grevy', backup);
+    expect(exitCode, stderr).toBe(0);
 
     let overrides: Record<string, string> = { [CONTACT_POINTS]: production.contactPoints };
     const copy = await RunningCluster.prepare({ ...options, envOf: () => overrides });

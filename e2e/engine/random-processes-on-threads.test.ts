@@ -9,7 +9,7 @@ import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engi
 import { SegmentLog } from '@grevy/log';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, it } from 'vitest';
 import { leftovers, messagesCorrelatedTwice, violationsOf } from '@grevy/test-support/engine/nothing-twice';
 import { processArbitrary } from '@grevy/test-support/models/random-block';
@@ -39,29 +39,36 @@ it('random processes end on partitions in threads', { timeout: 60_000 + RUNS * 1
     links,
   });
   cluster = threads;
+  const remaining = () => threads.partitions.flatMap(({ state }) => leftovers(state.tables.dump()));
   await fc.assert(
-    fc.asyncProperty(processArbitrary, fc.infiniteStream(fc.nat(999)), async (process, dice) => {
-      roll = (below) => (dice.next().value ?? 0) % below;
-      const begin = threads.journal.length;
-      const client = new RandomClient(threads, process, roll);
-      client.deploy();
-      await threads.settle();
-      links.break();
-      for (let step = 0; step < STEPS; step += 1) {
-        if (step % 15 === 0) client.create();
-        client.step();
-        // Clients do not wait for each other.
-        if (roll(3) === 0) await threads.settle();
-      }
-      await threads.settle();
-      links.heal();
-      for (const _ of client.finishing()) await threads.settle();
+    fc.property(
+      processArbitrary,
+      fc.iterator(fc.nat(999), { minLength: Infinity }),
+      async (process, dice) => {
+        roll = (below) => (dice.next().value ?? 0) % below;
+        const begin = threads.journal.length;
+        const client = new RandomClient(threads, process, roll);
+        client.deploy();
+        await threads.settle();
+        links.break();
+        for (let step = 0; step < STEPS; step += 1) {
+          if (step % 15 === 0) client.create();
+          client.step();
+          // Clients do not wait for each other.
+          if (roll(3) === 0) await threads.settle();
+        }
+        await threads.settle();
+        links.heal();
+        // The threads go on after the last instance has ended: they repeat the lost flush of a message queue, and remove a deleted
+        // definition at their next check.
+        for (const _ of client.finishing(() => remaining().length === 0)) await threads.settle();
 
-      expect(threads.failures).toEqual([]);
-      expect(violationsOf(threads.journal.slice(begin))).toEqual([]);
-      expect(messagesCorrelatedTwice(threads.journal.slice(begin))).toEqual([]);
-      for (const { state } of threads.partitions) expect(leftovers(state.tables.dump())).toEqual([]);
-    }),
+        expect(threads.failures).toEqual([]);
+        expect(violationsOf(threads.journal.slice(begin))).toEqual([]);
+        expect(messagesCorrelatedTwice(threads.journal.slice(begin))).toEqual([]);
+        expect(remaining()).toEqual([]);
+      },
+    ),
     { numRuns: RUNS, endOnFailure: true },
   );
   expect(links.faults.lost).toBeGreaterThan(0);

@@ -8,6 +8,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { examplesOf } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
 import { startServer } from '@grevy/test-support/server/running-server';
+import { hasPgBouncer, startPgBouncer } from '@grevy/test-support/servers/pgbouncer';
 import { hasPostgres, startPostgres } from '@grevy/test-support/servers/postgres-server';
 import { readFile, writeFile } from 'node:fs/promises';
 import pg from 'pg';
@@ -19,8 +20,8 @@ const POLLING = { timeout: 60_000 };
 
 const fileOfPage = (name: string) => examplesOf(PAGE).find((example) => example.name === name).text;
 
-it.skipIf(!hasPostgres)(
-  'writes each record once through a lost response, a crash of the database and a crash of the server',
+it.skipIf(!hasPostgres || !hasPgBouncer)(
+  'writes each record once behind PgBouncer, through a lost response, a crash and a failover of the database, and a crash of the server',
   async () => {
     const database = await startPostgres('grevy', 'secret', 'localhost');
     onTestFinished(() => database.stop());
@@ -51,9 +52,10 @@ it.skipIf(!hasPostgres)(
     const [config, data, records] = ['postgres.yaml', 'data', 'records.jsonl'].map((name) =>
       join(directory, name),
     );
+    const port = await startPgBouncer(database.port, 'grevy', 'secret');
     await writeFile(
       config,
-      fileOfPage('postgres.yaml').replace('5432', database.port).replace('./', `${directory}/`),
+      fileOfPage('postgres.yaml').replace('5432', String(port)).replace('./', `${directory}/`),
     );
     const start = () => startServer(['--config', config, '--data', data, '--records', records]);
     let server = await start();
@@ -75,6 +77,12 @@ it.skipIf(!hasPostgres)(
     database.halt();
     await runInstances();
     database.resume();
+    await untilExported();
+    const failOver = database.copy();
+    await runInstances();
+    await untilExported();
+    failOver();
+    await runInstances();
     await untilExported();
     // The server's own position is older than that of the database, as it is in the second after each batch.
     const positions = join(data, 'partitions', '1', 'exporters.json');

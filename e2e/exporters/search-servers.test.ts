@@ -162,7 +162,10 @@ describe.each(['opensearch', 'elasticsearch'] satisfies SearchServerKind[])('%s'
     await limitShards(1);
 
     const jobs = [exampleRecord('JOB', { position: 2 })];
-    await expect(exporter.play(jobs).finally(() => limitShards(null))).rejects.toThrow(/maximum shards open/);
+    const reason = { elasticsearch: 'maximum shards open', opensearch: 'maximum LOCAL_ONLY shards open' }[
+      kind
+    ];
+    await expect(exporter.play(jobs).finally(() => limitShards(null))).rejects.toThrow(reason);
 
     await exporter.play(jobs);
     expect(exporter).toMatchObject({ refused: [], last: { position: 2 } });

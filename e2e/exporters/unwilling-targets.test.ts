@@ -80,7 +80,7 @@ describe.skipIf(!hasOpenssl)('exporters to Elasticsearch', () => {
   it.each([
     [
       'unknown',
-      /self-signed certificate .*Name the file of its certificate authority in .*NODE_EXTRA_CA_CERTS/,
+      /self-signed certificate\b.*Name the file of its certificate authority in .*NODE_EXTRA_CA_CERTS/,
     ],
     ['expired', /certificate has expired .*Renew the certificate/],
     [

@@ -6,7 +6,8 @@ import { send } from '@grevy/test-support/rest/rest-calls';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { EVENTUALLY, REQUEST_TIMEOUT_MS, type Feature } from './feature.js';
 
-const INSTANCES = 1200;
+/** A partition executes at most 1,000 items a second, so its third of the instances leaves two seconds for the kill. */
+const INSTANCES = 6000;
 const OWN = { processDefinitionId: 'shipment' };
 
 const post = (server, path: string, body = {}) => send(server, 'POST', path, { body });

@@ -44,7 +44,7 @@ test.skipIf(NATS_SERVER === undefined)(
     // Brokers are ready before the first elections, and a first leader may still give way to the preferred one.
     const leaders = async () => Object.fromEntries((await topologyOf(client)).leaders);
     await expect.poll(leaders, { timeout: 60_000 }).toEqual({ 1: 0, 2: 1 });
-    await expect.poll(startOnEach, { timeout: 60_000 }).toEqual([1n, 2n]);
+    await expect.poll(() => startOnEach(), { timeout: 60_000 }).toEqual([1n, 2n]);
     const elections = logs().match(ELECTION);
 
     const neighbours = [];

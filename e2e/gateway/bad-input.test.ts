@@ -37,7 +37,7 @@ const BAD_CALLS: readonly BadCall[] = [
     method: 'DeployResource',
     request: deploy('no xml'),
     code: status.INVALID_ARGUMENT,
-    text: /Content is not allowed in prolog/,
+    text: /Line=1: text data outside of root node/,
   },
   {
     what: 'a model that exceeds its budget',
@@ -51,14 +51,14 @@ const BAD_CALLS: readonly BadCall[] = [
     method: 'DeployResource',
     request: deploy(''),
     code: status.INVALID_ARGUMENT,
-    text: /'broken\.bpmn': Fatal Error: URI=null Line=1: Premature end of file/,
+    text: /'broken\.bpmn': Fatal Error: URI=null Line=1: document must contain a root element/,
   },
   {
     what: 'an empty file in the deprecated call',
     method: 'DeployProcess',
     request: { processes: [{ name: 'broken.bpmn', definition: Buffer.from('') }] },
     code: status.INVALID_ARGUMENT,
-    text: /'broken\.bpmn': Fatal Error: URI=null Line=1: Premature end of file/,
+    text: /'broken\.bpmn': Fatal Error: URI=null Line=1: document must contain a root element/,
   },
   {
     what: 'an empty DMN file',
@@ -93,7 +93,7 @@ const BAD_CALLS: readonly BadCall[] = [
     method: 'DeployResource',
     request: deploy(Buffer.from([0x3c, 0x61, 0xff, 0xfe])),
     code: status.INVALID_ARGUMENT,
-    text: /Invalid byte 1 of 1-byte UTF-8 sequence/,
+    text: /'broken\.bpmn'.*not saved as UTF-8.*Save it as UTF-8/,
   },
   {
     what: 'XML nested too deep',

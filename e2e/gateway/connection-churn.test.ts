@@ -6,7 +6,7 @@ import { type ChildProcess, execFile, fork } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, test } from 'vitest';
-import { canInstallNode, NEWEST_NODE, nodeProgram } from '@grevy/test-support/processes/node-programs';
+import { canInstallNode, NODE_VERSIONS, nodeProgram } from '@grevy/test-support/processes/node-programs';
 import { GatewayClient } from '@grevy/test-support/gateway/gateway-client';
 
 const SECONDS = Number(process.env['GREVY_CHURN_SECONDS'] ?? 3);
@@ -16,7 +16,7 @@ const GROWTH_BYTES = 16 * 1024 * 1024;
 const folder = import.meta.dirname;
 const run = promisify(execFile);
 
-const VERSIONS = [process.versions.node, NEWEST_NODE[22], NEWEST_NODE[24]];
+const VERSIONS = [...new Set([process.versions.node, ...NODE_VERSIONS])];
 
 interface Usage {
   readonly openPolls: number;

@@ -1,13 +1,8 @@
-// One caller's heavy requests neither block nor end a server with a small heap, whichever SQLite driver it has (ADR 273).
+// One caller's heavy requests neither block nor end a server with a small heap (ADR 273).
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BAD_REQUESTS } from '../../bench/neighbour/bad-requests.mjs';
-import {
-  canInstallNode,
-  NEWEST_NODE,
-  NODE_VERSIONS,
-  nodeProgram,
-} from '@grevy/test-support/processes/node-programs';
+import { canInstallNode, NODE_VERSIONS, nodeProgram } from '@grevy/test-support/processes/node-programs';
 import { startProgram } from '@grevy/test-support/processes/run-program';
 import { send } from '@grevy/test-support/rest/rest-calls';
 import { FREE_PORTS, type RunningServer, whenReady } from '@grevy/test-support/server/running-server';
@@ -19,7 +14,7 @@ function start(node?: string): Promise<RunningServer> {
   return whenReady(startProgram('grevy', ['start', '--ephemeral', ...FREE_PORTS], env, undefined, node));
 }
 
-it.skipIf(!canInstallNode).each([...NODE_VERSIONS.slice(0, 2), NEWEST_NODE[26]])(
+it.skipIf(!canInstallNode).each(NODE_VERSIONS)(
   'on Node.js %s, searches pass a slow one, which a shutdown interrupts',
   async (version) => {
     const server = await start(await nodeProgram(version));

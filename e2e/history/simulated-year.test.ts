@@ -36,6 +36,7 @@ const GROWING = {
     'A partition remembers its last 100,000 deletions, for a read model that has missed them.',
   feedDeletions: 'Deletions are kept for a year, for a PostgreSQL database that is restored from a backup.',
   'webhook-claims': 'Each webhook ID keeps its tenant, so that no other tenant can take over its callers.',
+  'initial-entries': 'Each deleted user and tenant keeps its ID, so that no namesake inherits its data.',
   'process-versions': 'Each process ID keeps its highest version, so that no number is used twice.',
 };
 

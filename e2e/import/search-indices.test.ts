@@ -65,7 +65,7 @@ describe.each([
     expect(response.status, text).toBeLessThan(300);
     return text;
   };
-  const replay = (url: string, args: readonly string[] = [], env = {}) =>
+  const replay = (url: string, args: readonly string[] = [], env = {}, prefix = 'shop') =>
     run(
       'grevy',
       [
@@ -73,7 +73,7 @@ describe.each([
         '--all',
         url,
         '--index-prefix',
-        'shop',
+        prefix,
         '--json',
         '--report',
         join(folder, 'report.html'),
@@ -160,7 +160,7 @@ describe.each([
       (await replay(url, [...trusted, '--source-user', 'ann'], { GREVY_SOURCE_PASSWORD: 'secret' })).exitCode,
     ).toBe(0);
     expect([...calls]).toEqual(['POST /shop_*/_search']);
-    expect((await replay(server.url, ['--index-prefix', 'other'])).stderr).toContain(
+    expect((await replay(server.url, [], {}, 'other')).stderr).toContain(
       'no records in indices named other_*',
     );
   });

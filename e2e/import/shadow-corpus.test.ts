@@ -16,7 +16,7 @@ import {
   partitionCountOf,
   TranscriptPlayer,
 } from '@grevy/test-support/transcripts/transcript';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 const TRANSCRIPTS = join(import.meta.dirname, '../../packages/engine/test/transcripts');
@@ -99,7 +99,7 @@ it('finds the instances of the golden transcripts alike', LONG, async () => {
 
 it('finds random runs alike, whatever their batches were', LONG, async () => {
   const numRuns = Number(process.env['GREVY_RANDOM_RUNS'] ?? 20);
-  for (const [seed, generated] of fc.sample(processArbitrary, { numRuns, seed: 7 }).entries()) {
+  for (const [seed, generated] of (await fc.sample(processArbitrary, { numRuns, seed: 7 })).entries()) {
     const random = seededRandom(seed);
     const roll = (below: number) => Math.floor(random() * below);
     const model = { ...generated, listenerSeed: seed % 2 === 0 ? undefined : seed };

@@ -77,6 +77,6 @@ it('lists the libraries of the server and the monitor, and native ones', { timeo
   const { stdout } = await run('tar', ['-xzOf', archive, 'package/dist/sbom.cdx.json']);
 
   expect(JSON.parse(stdout).components.map(({ name }) => name)).toEqual(
-    expect.arrayContaining(['pino', 'undici', 'zod', 'bpmn-js', 'preact', 'msgpackr', 'lmdb-win32-x64']),
+    expect.arrayContaining(['pino', 'zod', 'bpmn-js', 'preact', 'msgpackr', 'lmdb-win32-x64']),
   );
 });

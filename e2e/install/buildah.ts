@@ -13,7 +13,7 @@ import { cachedTool, execute } from '@grevy/test-support/processes/tool-cache';
 const run = promisify(execFile);
 const HOST_CERTIFICATES = '/etc/ssl/certs/ca-certificates.crt';
 
-export const NODE_IMAGE = 'localhost/node:24';
+export const NODE_IMAGE = 'localhost/node:26';
 export const NATS_IMAGE = 'localhost/nats:2';
 
 export class Buildah {
@@ -33,15 +33,15 @@ export class Buildah {
 
   /** Makes what the Dockerfile needs of the official images of Node and NATS. */
   async makeBaseImages(): Promise<void> {
-    const node = await installed('24');
-    if (node === undefined || NATS_SERVER === undefined) throw new Error('It needs Node 24 and nats-server.');
+    const node = await installed('26');
+    if (node === undefined || NATS_SERVER === undefined) throw new Error('It needs Node 26 and nats-server.');
     const debian = await cachedTool('debian-bookworm', (directory) =>
       execute('debootstrap', ['--variant=minbase', 'bookworm', 'root'], directory),
     );
     const base = await this.run('from', 'scratch');
     await this.run('add', base, join(debian, 'root'), '/');
     // The build of conda-forge reads files from where it was installed, so only its npm is taken.
-    await this.run('add', base, await nodeProgram(NEWEST_NODE[24]), '/usr/local/bin/node');
+    await this.run('add', base, await nodeProgram(NEWEST_NODE), '/usr/local/bin/node');
     await this.run('add', base, join(node.bin, '../lib/node_modules/npm'), '/usr/local/lib/node_modules/npm');
     await this.run(
       'run',

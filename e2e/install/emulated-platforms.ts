@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
-import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
@@ -72,13 +72,18 @@ async function installedFor(os: string, cpu: string): Promise<Application> {
   return applicationWith([`--os=${os}`, `--cpu=${cpu}`, '--ignore-scripts', ...(await packed('grevy'))]);
 }
 
+const NODE_VERSION = '26.15.0';
+
 const onDriveZ = (path: string) => `Z:${path.replaceAll('/', '\\')}`;
 
-/** Node.js 20 has no SQLite of its own, and so shows whether the package for it releases its files. */
 export async function windows(): Promise<EmulatedPlatform> {
-  const tools = await cachedTool('wine-node-20', async (directory) => {
-    const flags = ['-q', '-y', '-p', './node', '--platform', 'win-64', '-c', 'conda-forge'];
-    await execute('micromamba', ['create', ...flags, 'nodejs=20'], directory);
+  const tools = await cachedTool('wine-node-26', async (directory) => {
+    await copyNode('win-x64', 'node.exe', directory, join(directory, 'node/node.exe'));
+    // The package has only the program. npm runs on every system, so this machine's copy is added as the installer does.
+    const npm = join(process.execPath, '../../lib/node_modules/npm');
+    await cp(npm, join(directory, 'node/node_modules/npm'), { recursive: true });
+    for (const name of ['npm.cmd', 'npx.cmd'])
+      await cp(join(npm, 'bin', name), join(directory, 'node', name));
     await execute('wine', ['winecfg', '-v', 'win10'], directory, { WINEPREFIX: join(directory, 'prefix') });
   });
   return new EmulatedPlatform(await installedFor('win32', 'x64'), ['wine', join(tools, 'node/node.exe')], {
@@ -90,11 +95,12 @@ export async function windows(): Promise<EmulatedPlatform> {
   });
 }
 
-/** Both programs come from Debian 13, because the QEMU of Debian 12 crashes on LMDB's map of 64 GiB. */
+/** QEMU and the libraries come from Debian 13, because the QEMU of Debian 12 crashes on LMDB's map of 64 GiB. */
 export async function arm64(): Promise<EmulatedPlatform> {
-  const tools = await cachedTool('qemu-arm64-node-20', async (directory) => {
+  const tools = await cachedTool('qemu-arm64-node-26', async (directory) => {
     await unpackFromDebian13(directory);
     const root = join(directory, 'root');
+    await copyNode('linux-arm64', 'node', directory, join(root, 'usr/bin/node'));
     await symlink('usr/lib', join(root, 'lib'));
     // The kernel cannot start an ARM64 program, so child processes of Node.js have to go through the script as well.
     const script = join(directory, 'node');
@@ -107,6 +113,13 @@ export async function arm64(): Promise<EmulatedPlatform> {
     // The threads of each further partition cost minutes of emulation.
     ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '1',
   });
+}
+
+/** Copies the official build of Node.js for a platform out of its npm package, which is installed below `directory`. */
+async function copyNode(platform: string, program: string, directory: string, target: string): Promise<void> {
+  const flags = ['--force', '--no-audit', '--no-fund', '--ignore-scripts', '--prefix', directory];
+  await execute('npm', ['install', ...flags, `node-${platform}@${NODE_VERSION}`], directory);
+  await cp(join(directory, `node_modules/node-${platform}/bin`, program), target);
 }
 
 /** APT gets lists of its own, so the packages of the machine stay as they are. */
@@ -130,7 +143,7 @@ async function unpackFromDebian13(directory: string): Promise<void> {
   ].flatMap((option) => ['-o', option]);
   const apt = (...args: readonly string[]) => execute('apt-get', [...options, '-qq', ...args], archives);
   await apt('update');
-  await apt('install', '--download-only', '--no-install-recommends', 'nodejs');
+  await apt('install', '--download-only', '--no-install-recommends', 'libstdc++6', 'libatomic1');
   await apt('download', 'qemu-user:amd64');
   for (const file of await readdir(archives)) {
     if (file.endsWith('.deb')) await execute('dpkg-deb', ['-x', file, '../root'], archives);

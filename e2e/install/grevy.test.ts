@@ -168,8 +168,8 @@ describe('the command before it can run', () => {
 
   it('says in one line which Node it needs', { timeout: 300_000 }, async ({ skip }) => {
     // Given
-    const oldNode = await installed('18');
-    skip(oldNode === undefined, 'Node 18 cannot be installed');
+    const oldNode = await installed('20');
+    skip(oldNode === undefined, 'Node 20 cannot be installed');
 
     // When
     const start = run(join(oldNode?.bin ?? '', 'node'), [join(ROOT, 'packages/grevy/bin/grevy.js'), 'start']);
@@ -177,7 +177,7 @@ describe('the command before it can run', () => {
     // Then
     await expect(start).rejects.toMatchObject({
       code: 1,
-      stderr: expect.stringMatching(/^Grevy needs Node\.js 20\.15 or newer, and this is 18\.\S+: see \S+\n$/),
+      stderr: expect.stringMatching(/^Grevy needs Node\.js 26\.2 or newer, and this is 20\.\S+: see \S+\n$/),
     });
   });
 });

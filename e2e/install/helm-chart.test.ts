@@ -72,6 +72,44 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     expect(JSON.parse(dashboard.data['grevy.json'])).toEqual(DASHBOARD);
   });
 
+  describe("with a restored copy and production's values", () => {
+    const values = [
+      ...['restore.backupId=1', 'restore.copy=true', 'connectors.enabled=true'],
+      ...['http', 'grpc', 'webhooks'].map((port) => `ingress.${port}.host=${port}.example.com`),
+      ...['service.type=LoadBalancer', 'service.annotations.dns=example.com', 'grpcService.annotations.a=b'],
+      ...['podMonitor', 'rules', 'dashboard'].map((name) => `monitoring.${name}=true`),
+    ];
+    const renderCopy = (...more: string[]) =>
+      render(...[...values, ...more].flatMap((value) => ['--set', value]));
+
+    it('creates nothing that competes with production', () => {
+      const { ofKind, services } = renderCopy();
+      expect(['Ingress', 'Deployment', 'PrometheusRule'].flatMap(ofKind)).toEqual([]);
+      expect(ofKind('ConfigMap').map(({ metadata }) => metadata.name)).toEqual(['orders']);
+      expect(
+        services.map(({ metadata, spec }) => [metadata.name, metadata.annotations ?? {}, spec.type]),
+      ).toEqual([
+        ['orders', {}, undefined],
+        ['orders-brokers', {}, undefined],
+      ]);
+      expect(ofKind('PodMonitor').flatMap(({ spec }) => spec.podMetricsEndpoints)).toMatchObject([
+        { metricRelabelings: [{ regex: 'grevy_server_ready', action: 'drop' }] },
+      ]);
+    });
+
+    it.each([
+      ['restore.expose=true', ['orders-grpc', 'orders-http']],
+      ['restore.copy=false', ['orders-grpc', 'orders-http', 'orders-webhooks']],
+    ])('creates the Ingresses and the load balancer with %s', (value, names) => {
+      const { ofKind, services } = renderCopy(value);
+      expect(ofKind('Ingress').map(({ metadata }) => metadata.name)).toEqual(names);
+      expect(services).toContainEqual(
+        expect.objectContaining({ metadata: expect.objectContaining({ name: 'orders-grpc' }) }),
+      );
+      expect(services.filter(({ spec }) => spec.type === 'LoadBalancer')).toHaveLength(1);
+    });
+  });
+
   it('describes a protected cluster of three brokers that find each other', () => {
     const { server, notices, container, services } = render();
     const headless = services.find(({ spec }) => spec.clusterIP === 'None').metadata.name;
@@ -175,45 +213,19 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     );
   });
 
-  it('supplies the defaults that --reuse-values lacks after the chart 1.0.0', () => {
-    const values = parse(readText('container/chart/values.yaml'));
-    const {
-      image,
-      adminUser,
-      clusterSize,
-      partitionCount,
-      replicationFactor,
-      storage,
-      resources,
-      monitoring,
-    } = values;
-    const old = {
-      image,
-      adminUser,
-      clusterSize,
-      partitionCount,
-      replicationFactor,
-      storage,
-      resources,
-      monitoring,
-    };
+  it('rejects the defaults that --reuse-values keeps from a chart that lacks some', () => {
+    const { defaultsVersion: _, ...old } = parse(readText('container/chart/values.yaml'));
     const copy = join(directory, 'chart');
     cpSync(CHART, copy, { recursive: true });
-    writeFileSync(
-      join(copy, 'values.yaml'),
-      JSON.stringify({ ...old, connectors: { resources: values.connectors.resources } }),
-    );
-    const changes = [
-      ...REQUIRED,
-      '--set',
-      'connectors.enabled=true,livenessProbe.enabled=false,ingress.http.host=a',
-    ];
+    writeFileSync(join(copy, 'values.yaml'), JSON.stringify(old));
 
-    expect(parse(readText('container/chart/defaults.yaml'))).toEqual(values);
-    expect(helm('template', 'orders', copy, '--namespace', 'shop', ...changes)).toMatchObject({
-      status: 0,
-      stdout: template(...changes).stdout,
-    });
+    expect(helm('template', 'orders', copy, ...REQUIRED).stderr).toContain('defaultsVersion');
+  });
+
+  it('rejects a misspelt value, and accepts those of a parent chart', () => {
+    expect(template(...REQUIRED, '--set', 'clusterSise=5').stderr).toContain('clusterSise');
+    expect(template(...REQUIRED, '--set', 'storage.class=fast').stderr).toContain('class');
+    expect(template(...REQUIRED, '--set', 'global.region=eu,enabled=true').status).toBe(0);
   });
 
   it('has every value in its schema, which rejects wrong ones', () => {

@@ -1,5 +1,5 @@
-// The built server on the lowest Node that `engines` allows, and on later lines. Their `node:sqlite` differs, and
-// some have none, so each one has to find what it has stored, before and after a restart.
+// The built server on the lowest Node that `engines` allows, and on the newest. Their `node:sqlite` differs,
+// so each one has to find what it has stored, before and after a restart.
 import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

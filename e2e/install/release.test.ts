@@ -162,7 +162,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
           () => false,
         );
 
-    it('has labels, Node 24, nats-server and the SBOM, and can also be read in the format of Docker', async () => {
+    it('has labels, Node 26, nats-server and the SBOM, and can also be read in the format of Docker', async () => {
       const container = await newContainer();
       const inside = (command: string) => buildah.run('run', container, '--', 'sh', '-c', command);
 
@@ -171,7 +171,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'])('a trial release', { timeout: 
         'org.opencontainers.image.revision': commit,
         'org.opencontainers.image.licenses': 'Apache-2.0',
       });
-      expect(await inside('id -u; node -v; nats-server -v')).toMatch(/^1000\nv24\..*\nnats-server: v2\./);
+      expect(await inside('id -u; node -v; nats-server -v')).toMatch(/^1000\nv26\..*\nnats-server: v2\./);
       expect(await inside('cat /usr/local/zeebe/lib/node_modules/grevy/dist/sbom.cdx.json')).toBe(
         readFileSync(file(`grevy-${VERSION}.cdx.json`), 'utf8').trim(),
       );

@@ -30,7 +30,7 @@ const TIMEOUT_MS = 300_000;
 const QUERY = /grevy (status|instances?|incidents|timers)\b|^tail |\/records /;
 const NEEDS_SERVER = /new GrevyClient\((?!\{ transport)|grevy (user|deploy|job-policy|instances|erase)|curl /;
 
-const PROJECT = JSON.stringify({ private: true, type: 'module', dependencies: { grevy: '1.7.0' } });
+const PROJECT = JSON.stringify({ private: true, type: 'module', dependencies: { grevy: '2.0.0' } });
 const TSCONFIG = JSON.stringify({
   compilerOptions: { strict: true, module: 'nodenext', target: 'es2022', lib: ['esnext'], types: ['node'] },
   include: ['*/*.ts'],
@@ -39,7 +39,13 @@ const TSCONFIG = JSON.stringify({
 let application: Application;
 beforeAll(async () => {
   const archives = await packed('grevy', 'client', 'testing');
-  application = await applicationWith([...archives, ...TOOLS, '@opentelemetry/api@1.9.0', 'zod@4.6.7']);
+  application = await applicationWith([
+    ...archives,
+    ...TOOLS,
+    '@opentelemetry/api@1.10.0',
+    'pg@8.23.1',
+    'zod@4.7.4',
+  ]);
 }, 900_000);
 afterAll(() => application.remove());
 

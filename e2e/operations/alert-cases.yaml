@@ -78,6 +78,8 @@ tests:
         values: 0x60
       - series: grevy_partition_has_leader{job="grevy", instance="b", partition="1"}
         values: 1x19 0x40
+      - series: grevy_exporter_missing{job="grevy", instance="a", partition="1", exporter="audit"}
+        values: _x20 1x40
       - series: grevy_broker_up{job="grevy", instance="a", broker="2"}
         values: 1x19 0x40
       - series: grevy_broker_up{job="grevy", instance="c", broker="2"}
@@ -277,8 +279,14 @@ tests:
       - alertname: GrevyBrokerUnreachable
         eval_time: 45m
         exp_alerts:
-          - exp_labels: { severity: warning, job: grevy, broker: '2' }
-            exp_annotations: { summary: Broker 2 sends no heartbeats. }
+          - exp_labels: { severity: warning, job: grevy, instance: a, broker: '2' }
+            exp_annotations: { summary: a receives no heartbeats from broker 2. }
+      - { alertname: GrevyExporterMissing, eval_time: 30m }
+      - alertname: GrevyExporterMissing
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: { severity: warning, job: grevy, exporter: audit }
+            exp_annotations: { summary: Exporter audit is missing from the settings. }
       - { alertname: GrevyReplicaDown, eval_time: 19m }
       - alertname: GrevyReplicaDown
         eval_time: 45m
@@ -439,6 +447,45 @@ tests:
           - exp_labels: { severity: warning, job: healthy, instance: gateway }
             exp_annotations: { summary: 'gateway is running, but is not ready.' }
       - { alertname: GrevyNoMetrics, eval_time: 14m }
+  # Restored copies are removed, and leave no alert behind.
+  - interval: 2m
+    input_series:
+      # This copy starts so slowly that the alert fires before it says that it is a copy.
+      - series: grevy_server_ready{job="rehearsal", instance="a"}
+        values: 0x5 1x9 stale
+      - series: grevy_restored_copy{job="rehearsal", instance="a"}
+        values: _x6 1x9 stale
+      - series: up{job="rehearsal", instance="a"}
+        values: 1x15 0x835
+      # This copy is released, restarts under another address, and then fails as production.
+      - series: grevy_server_ready{job="released", instance="a"}
+        values: 1x4 stale
+      - series: grevy_restored_copy{job="released", instance="a"}
+        values: 1x4 stale
+      - series: grevy_server_ready{job="released", instance="b"}
+        values: _x5 1x9 stale
+      - series: grevy_restored_copy{job="released", instance="b"}
+        values: _x5 0x9 stale
+      # Production fails beside a copy that has the same job.
+      - series: grevy_server_ready{job="shared", instance="production"}
+        values: 1x9 stale
+      - series: grevy_restored_copy{job="shared", instance="production"}
+        values: 0x9 stale
+      - series: grevy_server_ready{job="shared", instance="copy"}
+        values: 1x24 stale
+      - series: grevy_restored_copy{job="shared", instance="copy"}
+        values: 1x24 stale
+    alert_rule_test:
+      - alertname: GrevyClusterDown
+        eval_time: 44m
+        exp_alerts: &outages-beside-copies
+          - exp_labels: { severity: critical, job: released }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+          - exp_labels: { severity: critical, job: shared }
+            exp_annotations: { summary: No broker or gateway of the cluster is ready. }
+      - { alertname: GrevyClusterDown, eval_time: 28h, exp_alerts: *outages-beside-copies }
+      - { alertname: GrevyServerDown, eval_time: 44m }
+      - { alertname: GrevyServerDown, eval_time: 28h }
   # Prometheus starts without data during an outage. Once it has seen the cluster, the next outage is one alert.
   - interval: 1m
     input_series:

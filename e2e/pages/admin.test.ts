@@ -134,6 +134,10 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
     await dialog.getByLabel('ID').fill('leave-team');
     await submit('Create');
     await button(page, 'Add member…').click();
+    await dialog.getByLabel('Username').fill('anna');
+    await button(dialog, 'Add').click();
+    await dialog.getByText("the user 'anna' does not exist").waitFor();
+    browser.takeProblems();
     await dialog.getByLabel('Username').fill('ann');
     await submit('Add');
     await button(page, 'Add to…').click();

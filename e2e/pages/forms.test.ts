@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { formatViolations } from '@grevy/forms';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
 import { CHROMIUM, MonitorBrowser, WIDE } from '@grevy/test-support/browser/browser';
@@ -101,11 +102,15 @@ describe.skipIf(CHROMIUM === undefined)('forms', { timeout: 120_000 }, () => {
     });
   });
 
-  it('stores the "no" that a reviewer saw, although somebody else has said "yes" since', async () => {
+  it('neither overwrites nor adopts a "yes" that a reviewer has not seen', async () => {
     const components = ['approved', 'by.mia'].map((key) => ({ type: 'checkbox', key, label: key }));
     const key = await openForm('parallel', { components }, { approved: false, by: { mia: false } });
     await page.getByLabel('approved').waitFor();
     await office.setVariables(key, '{"approved":true,"by":{"mia":true,"max":true}}');
+    await button(page, 'Complete').click();
+    await page.getByText('has changed since you opened it').waitFor();
+    await page.reload();
+    for (const { label } of components) await page.getByLabel(label).uncheck();
     await button(page, 'Complete').click();
     await page.getByText('Completed: parallel').waitFor();
     expect(await office.variables(key)).toEqual({ approved: 'false', by: '{"mia":false,"max":true}' });
@@ -113,7 +118,10 @@ describe.skipIf(CHROMIUM === undefined)('forms', { timeout: 120_000 }, () => {
 
   it('says which fields the server has not accepted, and keeps the entries', async () => {
     await openForm('rejected', { components: [NAME] });
-    const detail = `Command 'COMPLETE' rejected: ${formatViolations([{ field: 'name', message: 'is read-only' }])}`;
+    const detail = errorMessageOf(
+      'FORM_MISMATCH',
+      formatViolations([{ field: 'name', message: 'is read-only' }]),
+    );
     await page.route('**/completion', (route) => route.fulfill({ status: 400, json: { detail } }), {
       times: 1,
     });
@@ -121,6 +129,37 @@ describe.skipIf(CHROMIUM === undefined)('forms', { timeout: 120_000 }, () => {
     await button(page, 'Complete').click();
     await page.getByText("The server has not accepted the form: 'name' is read-only.").waitFor();
     expect(await page.getByLabel('Name').inputValue()).toBe('Ana');
+  });
+
+  it('leaves a hidden property out of a text, and restores the rows of a list at a reset', async () => {
+    const components = [
+      { type: 'textfield', key: 'to.city', label: 'City' },
+      { type: 'textfield', key: 'to.street', conditional: { hide: '=true' } },
+      { type: 'text', text: '=to.city + ", " + (if to.street = null then "no street" else to.street)' },
+      { type: 'dynamiclist', path: 'guests', isRepeating: true, allowAddRemove: true, components: [NAME] },
+      { type: 'button', action: 'reset', label: 'Reset' },
+    ];
+    const variables = { to: { city: 'Bonn', street: 'Ring' }, guests: [{ name: 'Ana' }] };
+    await openForm('parts', { components }, variables);
+    await page.getByLabel('City').fill('Ulm');
+    expect(await page.getByText('Ulm, ').innerText()).toBe('Ulm, no street');
+    await button(page, 'Remove list item 1').click();
+    await page.getByLabel('Name').waitFor({ state: 'detached' });
+    await button(page, 'Reset').click();
+    await page.getByText('Bonn, no street').waitFor();
+    expect(await page.getByLabel('Name').inputValue()).toBe('Ana');
+  });
+
+  it('submits nothing for a signal button', async () => {
+    const signal = { type: 'button', action: 'signal', label: 'Ask', signal: { name: 'a', validate: true } };
+    const key = await openForm('signal', { components: [NAME, signal] });
+    await page.getByLabel('Name').fill('Ana');
+    browser.takeProblems();
+    await button(page, 'Ask').click();
+    await page.getByLabel('Name').fill('Mia');
+    await button(page, 'Complete').click();
+    await page.getByText('Completed: signal').waitFor();
+    expect([await office.variables(key), browser.takeProblems()]).toEqual([{ name: '"Mia"' }, []]);
   });
 
   it('has no English text on a German page', async () => {

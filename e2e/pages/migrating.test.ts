@@ -155,7 +155,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     expect(browser.takeProblems()).toEqual([]);
   });
 
-  it('is warned of a join that would get no token', async () => {
+  it('has to accept a join that would get no token', async () => {
     const branch = (id: string) =>
       `\n ${id}: serviceTask type=${id}\n to-${id}: start -> ${id}\n from-${id}: ${id} -> join`;
     const hiring = `process hiring\n start: startEvent\n join: parallelGateway${branch('laptop')}${branch('badge')}`;
@@ -170,6 +170,14 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
     await warning.getByText("The join 'join' would wait for ever").waitFor();
     await warning.getByText(`grevy modify ${processInstanceKey} --activate parking`).waitFor();
     await expectUsable(page);
+    await page.getByText('0 of 1 instance can be migrated.').waitFor();
+    expect(await page.getByRole('button', { name: 'Migrate instances' }).isDisabled()).toBe(true);
+
+    await warning.getByLabel('Migrate in spite of stuck-join:join:parking').check();
+    await page.getByRole('button', { name: 'Migrate 1 instance' }).click();
+    const versionOf = async () =>
+      (await send(server, 'GET', `/process-instances/${processInstanceKey}`)).body.processDefinitionVersion;
+    await expect.poll(versionOf, { timeout: 30_000 }).toBe(2);
     expect(browser.takeProblems()).toEqual([]);
   });
 });

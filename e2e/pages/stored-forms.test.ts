@@ -71,7 +71,7 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
       await page.getByRole('navigation', { name: 'Views' }).waitFor();
     }, 120_000);
 
-    /** @returns the path of the task, and the `due` that the script has stored */
+    /** @returns the path of the task, the `due` that the script has stored, and a function that changes variables */
     async function open(components, variables) {
       await deployed(server, JSON.stringify({ id: 'review', components }), 'review.form', ADMIN);
       const { processInstanceKey } = await post('/process-instances', {
@@ -82,7 +82,12 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
       const [{ value }] = (await post('/variables/search', { filter: { processInstanceKey, name: 'due' } }))
         .items;
       await page.goto(`http://${server.restAddress}/tasklist/${userTaskKey}`);
-      return { path: `/user-tasks/${userTaskKey}`, due: JSON.parse(value) };
+      const set = async (changed) => {
+        const path = `/element-instances/${processInstanceKey}/variables`;
+        const { status } = await send(server, 'PUT', path, { headers: ADMIN, body: { variables: changed } });
+        expect(status).toBe(204);
+      };
+      return { path: `/user-tasks/${userTaskKey}`, due: JSON.parse(value), processInstanceKey, set };
     }
 
     async function expectBlocked(message) {
@@ -177,6 +182,59 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
         rows: [{ ...rows[1], choice: 'Transfer' }],
       });
       expect(JSON.stringify(await post('/variables/search', {}))).not.toMatch(/DE\d{20}/);
+    });
+
+    describe('whose rows somebody else reverses', () => {
+      const OUTDATED = 'The data of this task has changed since you opened it';
+      const rows = ['Ada', 'Bo', 'Cy'].map((name, index) => ({
+        name,
+        iban: `DE${index}-4711`,
+        amount: index,
+      }));
+      const components = [
+        field('textfield', 'note', { label: 'Remark' }),
+        list(
+          {},
+          field('textfield', 'name'),
+          field('textfield', 'iban'),
+          field('number', 'amount', { label: 'Amount' }),
+        ),
+      ];
+
+      it('is rejected, and keeps the entries outside of the list', async () => {
+        const { set } = await open(components, { rows });
+        await page.getByLabel('Remark').fill('hi');
+        await page.getByLabel('Amount').last().fill('31');
+        await set({ rows: rows.toReversed() });
+        await expectBlocked(OUTDATED);
+        await page.reload();
+        await page.getByText('Your entries in a list were left out').waitFor();
+        await page.getByLabel('Amount').first().fill('32');
+        await page.reload();
+        await expect.poll(() => page.getByLabel('Amount').first().inputValue()).toBe('32');
+        expect(await page.getByText('were left out').count()).toBe(0);
+        await set({ unrelated: 1 });
+        expect(await complete()).toMatchObject({
+          note: 'hi',
+          rows: [{ ...rows[2], amount: 32 }, rows[1], rows[0]],
+        });
+      });
+
+      it('is rejected by the server if that happens while it is being sent', async () => {
+        const { set } = await open(components, { rows });
+        await page.getByLabel('Remark').fill('hi');
+        const overtake = (route) => set({ rows: rows.toReversed() }).then(() => route.continue());
+        await page.route('**/completion', overtake, { times: 1 });
+        await expectBlocked(OUTDATED);
+        await page.reload();
+        expect(await complete()).toMatchObject({ note: 'hi', rows: rows.toReversed() });
+      });
+    });
+
+    it('says in plain words that its instance is suspended', async () => {
+      const { processInstanceKey } = await open([field('textfield', 'note')], {});
+      await post(`/process-instances/${processInstanceKey}/suspension`, {});
+      await expectBlocked('This case is paused');
     });
 
     it('says that a rule needs a masked value, and lets the server validate one', async () => {

@@ -191,4 +191,30 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
       },
     ]);
   });
+
+  it('changes the row of a loop item that is edited, and its local copies', async () => {
+    const loop = 'loop.inputCollection="=travellers" loop.inputElement=traveller loop.sequential=true';
+    const model = `process visa
+      start: startEvent
+      apply: serviceTask type=visa ${loop} in.country="=traveller.nationality"
+      f: start -> apply`;
+    await deployed(server, modelToXml(model), 'visa.bpmn', headers);
+    const { processInstanceKey } = await post('/process-instances', {
+      processDefinitionId: 'visa',
+      variables: { travellers: [{ nationality: 'XX' }, { nationality: 'FR' }] },
+    });
+    const page = await browser.open(`/processes/${processInstanceKey}`);
+    await signInAs(page, 'oli', 'secret');
+    await button(page, 'Edit…').click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('traveller.nationality', { exact: true }).fill('GB');
+    await dialog.getByText('Refreshes the copy country').waitFor();
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('Variables saved.').waitFor();
+
+    const request = { type: 'visa', timeout: 60_000, maxJobsToActivate: 1 };
+    expect((await post('/jobs/activation', request)).jobs).toMatchObject([
+      { variables: { country: 'GB', travellers: [{ nationality: 'GB' }, { nationality: 'FR' }] } },
+    ]);
+  });
 });

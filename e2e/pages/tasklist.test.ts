@@ -202,7 +202,9 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     const decide = async (result) => {
       const sent = mara.waitForRequest('**/completion');
       await button(mara, 'Complete').click();
-      expect((await sent).postData()).toBe('{"variables":{"entry":9007199254740993124}}');
+      expect((await sent).postData()).toBe(
+        '{"variables":{"entry":9007199254740993124},"expectedVariables":{"entry":""}}',
+      );
       await button(mara, 'Being checked…').waitFor();
       const [{ jobKey }] = await office.activate('guard');
       await office.post(`/jobs/${jobKey}/completion`, { result: { type: 'userTask', ...result } });
@@ -430,7 +432,10 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     await expect.poll(() => mara.getByAltText('Logo').evaluate((image) => image.naturalWidth)).toBe(1);
     const sent = mara.waitForRequest('**/completion');
     await button(mara, 'Complete').click();
-    expect((await sent).postDataJSON()).toEqual({ variables: { total: 1042.1, who: 'Ann' } });
+    expect((await sent).postDataJSON()).toEqual({
+      variables: { total: 1042.1, who: 'Ann' },
+      expectedVariables: { total: '', who: '' },
+    });
     await mara.getByText('Completed: computed').waitFor();
   });
 

@@ -3,22 +3,25 @@ import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-program';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { temporaryBackupStore } from '@grevy/test-support/server/backup-store';
 import { fillWithEveryEvent, readingCommands } from '@grevy/test-support/server/every-event';
 import { startServer } from '@grevy/test-support/server/running-server';
 
-/** `GREVY_NEIGHBOUR` may name the `main.js` of an older release, from 1.5 on. */
-const RELEASE = process.env['GREVY_NEIGHBOUR'] ?? (await releasedServer());
+const RELEASE = await releasedServer();
 
-/** These need a gap in the history. `older-clients.test.ts` sends them to every release. */
+/** These need a gap in the history. */
 const AFTER_A_GAP = ['INSTANCE_OUTCOME_UNKNOWN', 'ELEMENT_OUTCOME_UNKNOWN'];
 
+const NEIGHBOURS = [
+  ['with an older command line', undefined, RELEASE],
+  ['with an older server', RELEASE, undefined],
+];
+
 describe.skipIf(RELEASE === undefined)('every reading command works', () => {
-  it.each([
-    ['with an older command line', undefined, RELEASE],
-    ['with an older server', RELEASE, undefined],
-  ])('%s', { timeout: 240_000 }, async (_, serverEntry, entry) => {
+  it.each(NEIGHBOURS)('%s', { timeout: 240_000 }, async (_, serverEntry, entry) => {
     const folder = directoryWith({});
     const server = await startServer(
       ['--data', join(folder, 'data')],
@@ -55,5 +58,27 @@ describe.skipIf(RELEASE === undefined)('every reading command works', () => {
         }),
       );
     }
+  });
+});
+
+describe.skipIf(RELEASE === undefined)('a strict migration passes, and reports its findings,', () => {
+  it.each(NEIGHBOURS)('%s', { timeout: 120_000 }, async (_, serverEntry, entry) => {
+    const server = await startServer(['--ephemeral'], {}, 'start', serverEntry);
+    onTestFinished(() => server.stop());
+    const deploy = (type: string) =>
+      deployed(
+        server,
+        modelToXml(`process p\nstart: startEvent\npay: serviceTask type=${type}\nf: start -> pay`),
+      );
+    await deploy('old');
+    const { body } = await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'p' } });
+    await deploy('new');
+    const env = { ZEEBE_ADDRESS: server.address, ZEEBE_REST_ADDRESS: server.restAddress };
+
+    const line = ['migrate', body.processInstanceKey, '--strict', '--accept', 'job-type:pay'];
+    expect(await run('grevy', line, { env, entry })).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^Migrated 1 .*'pay' keeps the job type 'old'/s),
+    });
   });
 });

@@ -1,7 +1,7 @@
 // Three brokers of the last release are upgraded one by one while clients work, and one is rolled back on the way (ADR 49).
 import { describe, expect, test } from 'vitest';
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
-import { send } from '@grevy/test-support/rest/rest-calls';
 import { useFeatures } from './used-features.js';
 import { NATS_SERVER } from '@grevy/test-support/cluster/running-cluster';
 import {
@@ -11,12 +11,11 @@ import {
   restart,
   expectAllReadable,
   endedInstancesOn,
+  storedFeatureLevels,
 } from './upgraded-cluster.js';
 
 const RELEASE = await releasedServer();
 const LIGHT_LOAD_PAUSE_MS = 600;
-
-const reportedVersion = async (server) => (await send(server, 'GET', '/topology')).body.gatewayVersion;
 
 describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
   'an upgrade from the previous release',
@@ -35,14 +34,16 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
 
       expect(endedInstancesOn(cluster, 0)).toBe(ended);
       // Each broker has announced the new feature level by now, but never all at the same time.
-      const waiting = await restart(cluster, 2);
+      await restart(cluster, 2);
       ended += await useFeatures(rolledBack, 'rolled-back');
       await expect.poll(() => endedInstancesOn(cluster, 0), EVENTUALLY).toBe(ended);
       await expect
         .poll(async () => (await managementOf(rolledBack).get('/health')).status, EVENTUALLY)
         .toBe(204);
       expectAllReadable(cluster);
-      expect(await reportedVersion(waiting)).toBe('8.10.0');
+      expect(await storedFeatureLevels(cluster, [2, 3])).toEqual(
+        Array(2).fill(PREVIOUS_RELEASE.featureLevel),
+      );
 
       const upgraded = await restart(cluster, 0);
 
@@ -50,6 +51,7 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
       for (const nodeId of cluster.running) {
         await expect.poll(() => endedInstancesOn(cluster, nodeId), EVENTUALLY).toBe(ended);
       }
+      expect(await storedFeatureLevels(cluster, [1, 2, 3])).toEqual(Array(3).fill(LATEST_FEATURE_LEVEL));
       expect(rolledBack.output() + upgraded.output()).not.toMatch(
         /has missed records|was fetched|is incomplete|damaged/,
       );

@@ -5,6 +5,8 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, onTestFinished, test } from 'vitest';
+import { encodeRecords, SegmentLog } from '@grevy/log';
+import { DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { askServer } from '@grevy/test-support/nats/log-extent';
@@ -94,6 +96,27 @@ async function storeRelease(): Promise<void> {
   );
 }
 
+/** Appends a command without its result, as if the release had been killed between the two. */
+async function leaveCreationOnLog(data: string): Promise<void> {
+  const log = await SegmentLog.open({ directory: join(data, 'partitions/1/log'), partitionId: 1 });
+  const position = log.end.position + 1;
+  const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
+    bpmnProcessId: 'orders',
+    variables: '{"note":"ü€😀"}',
+  });
+  const command = {
+    ...{ position, sourceRecordPosition: -1, key: NO_KEY, timestamp: Date.now(), partitionId: 1, value },
+    ...{ recordType: 'COMMAND', valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATE', recordVersion: 1 },
+    ...{ rejectionType: 'NULL_VAL', rejectionReason: '', brokerVersion: '8.3.13', processedInBatch: false },
+    authorizedTenants: [DEFAULT_TENANT_ID],
+  };
+  const leader = { nodeId: 0, member: 'release', version: '8.3.13' };
+  const { writer } = await log.lead(log.end, leader, 1_000);
+  await writer.append({ firstPosition: position, recordCount: 1, payload: encodeRecords([command]) });
+  await writer.close();
+  await log.close();
+}
+
 async function filesOutsideNats(directory: string) {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const paths = entries
@@ -122,7 +145,7 @@ async function expectRefusalBesideOldBroker(cluster: RunningCluster, nodeId: num
   await askServer(join(cluster.directory, '0', 'nats'), async (connection) => {
     const timer = setInterval(() => connection.publish('grevy.zeebe-cluster.beat', heartbeat), 10);
     await expect(cluster.startBroker(nodeId).finally(() => clearInterval(timer))).rejects.toThrow(
-      'cannot skip a minor version',
+      'can start only from 1.7.0',
     );
   });
   expect(await filesOutsideNats(data)).toEqual(before);
@@ -134,9 +157,10 @@ describe.each(RELEASE_TO_STORE === undefined ? COMMITS : [])(
   'the data of %s',
   { timeout: 240_000 },
   (commit) => {
-    test('opens in a single server', async () => {
-      const { startSingle } = await installation(commit);
-      await completeOrders(await startSingle('single'), WAITING, COMPLETED);
+    test('opens in a single server, which processes the command that the release has left on its log', async () => {
+      const { directory, startSingle } = await installation(commit);
+      await leaveCreationOnLog(join(directory, 'single'));
+      await completeOrders(await startSingle('single'), WAITING + 1, COMPLETED);
     });
 
     test('is restored from its backup', async () => {
@@ -157,16 +181,22 @@ describe.each(RELEASE_TO_STORE === undefined ? COMMITS : [])(
       'opens in a stopped cluster, but not beside a running broker of 0.1.0',
       async () => {
         const { cluster } = await installation(commit);
-        // Until the third broker has started, the cluster works at the feature level of the release.
         const [first] = await Promise.all([0, 1].map((nodeId) => cluster.startBroker(nodeId)));
         await completeOrders(first, WAITING, COMPLETED);
 
-        await expectRefusalBesideOldBroker(cluster, 2);
-        const last = await cluster.startBroker(2);
+        // Without the third broker, the cluster already has the features of the previous release, on both partitions.
+        for (let count = 0; count < 2; count += 1) {
+          const { processInstanceKey } = await createOrder(first);
+          const edits = [
+            { path: 'note', expected: 'ü€😀' },
+            { path: 'isChecked', value: true },
+          ];
+          await post(first, `/grevy/element-instances/${processInstanceKey}/variable-edits`, { edits });
+          await post(first, `/process-instances/${processInstanceKey}/suspension`, {});
+        }
 
-        // No build of 0.1.0 has the feature level that a suspension needs.
-        const { processInstanceKey } = await createOrder(last);
-        await post(last, `/process-instances/${processInstanceKey}/suspension`, {});
+        await expectRefusalBesideOldBroker(cluster, 2);
+        await createOrder(await cluster.startBroker(2));
         expectAllReadable(cluster);
       },
     );

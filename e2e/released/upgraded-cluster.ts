@@ -9,6 +9,7 @@ import { CheckedDeliveries } from '@grevy/test-support/cluster/checked-deliverie
 import { LISTENER, untilAllKnow } from '@grevy/test-support/cluster/checked-processes';
 import { exportedNotes, notingExporter } from '@grevy/test-support/cluster/exported-notes';
 import { CLUSTER_ENVIRONMENT, freePorts, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
+import { askServer } from '@grevy/test-support/nats/log-extent';
 import { topologyOf } from '@grevy/test-support/cluster/seen-topology';
 
 const PARTITIONS = 3;
@@ -25,6 +26,20 @@ async function deployListener({ address }: RunningServer): Promise<void> {
 
 export const managementOf = ({ managementAddress }: RunningServer) => new ManagementCalls(managementAddress);
 
+/** Starts a standalone gateway of this version or of a release. */
+export async function startGateway(cluster: RunningCluster, release?: string) {
+  const [port] = await freePorts(1);
+  const environment = { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) };
+  const gateway = await startServer(
+    ['--contact-points', cluster.contactPoints],
+    environment,
+    'gateway',
+    release,
+  );
+  onTestFinished(async () => void (await gateway.stop()));
+  return gateway;
+}
+
 /** A cluster of a release with a standalone gateway, through which messages and signals are sent from now on. */
 export async function clusterUnderLoad(release: string | undefined, pauseMs?: number) {
   const exported = (nodeId: number, directory: string) => join(directory, `exported-${nodeId}.jsonl`);
@@ -36,15 +51,7 @@ export async function clusterUnderLoad(release: string | undefined, pauseMs?: nu
     envOf: (nodeId, directory) => notingExporter(exported(nodeId, directory)),
   });
   onTestFinished(() => cluster.destroy());
-  const [port] = await freePorts(1);
-  const environment = { ...CLUSTER_ENVIRONMENT, ZEEBE_GATEWAY_CLUSTER_PORT: String(port) };
-  const gateway = await startServer(
-    ['--contact-points', cluster.contactPoints],
-    environment,
-    'gateway',
-    release,
-  );
-  onTestFinished(async () => void (await gateway.stop()));
+  const gateway = await startGateway(cluster, release);
   await deployListener(gateway);
   const deliveries = new CheckedDeliveries(gateway.address, PARTITIONS, pauseMs);
   await deliveries.start();
@@ -69,6 +76,19 @@ export async function restart(cluster: RunningCluster, nodeId: number, release?:
 
 export function expectAllReadable(cluster: RunningCluster): void {
   for (const nodeId of cluster.running) expect(cluster.broker(nodeId).output()).not.toMatch(UNREADABLE);
+}
+
+/** The feature levels that these partitions have stored, as their leaders announce them. Leaders of 1.7.0 announce none. */
+export function storedFeatureLevels(cluster: RunningCluster, partitionIds: readonly number[]) {
+  return askServer(join(cluster.directory, String(cluster.running[0]), 'nats'), async (connection) => {
+    const levels = new Map<number, number | undefined>();
+    for await (const heartbeat of connection.subscribe('grevy.zeebe-cluster.beat')) {
+      for (const { partitionId, role, featureLevel } of heartbeat.json().partitions)
+        if (role === 'leader') levels.set(partitionId, featureLevel);
+      if (partitionIds.every((id) => levels.has(id))) break;
+    }
+    return partitionIds.map((id) => levels.get(id));
+  });
 }
 
 const readModelsOf = (cluster: RunningCluster, nodeId: number) =>

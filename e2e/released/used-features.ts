@@ -217,6 +217,15 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   for (const [route, body] of [
     ['variable-edits/dry-run', { edits }],
     ['variable-edits', { edits, ifMissing: true, refreshCopies: true }],
+    [
+      'variable-edits',
+      {
+        edits: [
+          { path: 'note', expected: name },
+          { path: 'isCompared', value: true },
+        ],
+      },
+    ],
     ['variable-edits', { edits: [{ path: 'note', unset: true }] }],
   ] as const) {
     const edit = () =>

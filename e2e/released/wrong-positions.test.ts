@@ -1,8 +1,8 @@
-// The previous release stored any value that an exporter gave as its position. Its data opens, and no record is skipped.
+// Version 1.6 stored any value that an exporter gave as its position. Its data opens, and no record is skipped.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { withChecksum } from '@grevy/broker';
 import { GrevyClient } from '@grevy/client';
-import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { startServer } from '@grevy/test-support/server/running-server';
@@ -17,6 +17,9 @@ const WRONG = {
   far: '{ position: 1e6 }',
 };
 
+/** The positions that 1.6 stored for these exporters. */
+const STORED = { text: '2', bare: undefined, fraction: 1e6 + 0.5, far: 1e6 };
+
 /** An exporter without its own position, or one whose `open` returns a value and whose target then fails. */
 const exporterWith = (notes: string, opened?: string) => `import { appendFileSync } from 'node:fs';
   export default () => ({
@@ -28,22 +31,20 @@ const exporterWith = (notes: string, opened?: string) => `import { appendFileSyn
     },
   });`;
 
-it('stops the exporters whose positions 1.6 has stored wrongly, and exports everything once they are corrected', async (context) => {
-  const released = await releasedServer();
-  if (released === undefined) return context.skip('The clone has no history');
+it('stops the exporters whose positions 1.6 has stored wrongly, and exports everything once they are corrected', async () => {
   const directory = directoryWith();
   const ids = Object.keys(WRONG);
   const notesOf = (id: string) => join(directory, `${id}.txt`);
   const noted = (id: string) =>
     new Set(existsSync(notesOf(id)) ? readFileSync(notesOf(id), 'utf8').split('\n') : []);
-  async function start(opened: Record<string, string>, entry?: string) {
+  async function start(opened: Record<string, string>) {
     const env = {};
     for (const id of [...ids, 'other']) {
       const module = join(directory, `${id}.mjs`);
       writeFileSync(module, exporterWith(notesOf(id), opened[id]));
       env[`ZEEBE_BROKER_EXPORTERS_${id.toUpperCase()}_JARPATH`] = module;
     }
-    const server = await startServer(['--data', join(directory, 'data')], env, 'start', entry);
+    const server = await startServer(['--data', join(directory, 'data')], env);
     onTestFinished(async () => void (await server.stop('SIGKILL')));
     const client = new GrevyClient({ address: server.address, environment: {} });
     const resources = [{ name: 'order.bpmn', content: Buffer.from(chargeProcess('order')) }];
@@ -55,9 +56,12 @@ it('stops the exporters whose positions 1.6 has stored wrongly, and exports ever
     return { ...server, health: () => fetch(`http://${server.managementAddress}/health`) };
   }
 
-  await (await start(WRONG, released)).stop();
-  const stored = JSON.parse(readFileSync(join(directory, 'data/partitions/1/exporters.json'), 'utf8'));
-  expect(ids.map((id) => stored[id].position)).toEqual(['2', undefined, 1e6 + 0.5, 1e6]);
+  await (await start(Object.fromEntries(ids.map((id) => [id, 'undefined'])))).stop();
+  const file = join(directory, 'data/partitions/1/exporters.json');
+  const stored = JSON.parse(readFileSync(file, 'utf8'));
+  for (const [id, position] of Object.entries(STORED))
+    stored[id] = withChecksum({ position, deliveredPosition: position });
+  writeFileSync(file, JSON.stringify(stored));
 
   const upgraded = await start(WRONG);
   await expect.poll(async () => (await upgraded.health()).status, POLLING).toBe(503);

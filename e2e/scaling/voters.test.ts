@@ -58,7 +58,7 @@ describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeo
       [cluster.settings(0), cluster.settings(1), ...leaving].map(startUnchecked),
     );
     onTestFinished(async () => void (await Promise.all(servers.map((server) => server.close()))));
-    await expect.poll(voters, PATIENTLY).toContain('broker-3');
+    await expect.poll(() => voters(), PATIENTLY).toContain('broker-3');
     await expect.poll(() => voters(1), PATIENTLY).toContain('broker-3');
     await Promise.all(servers.slice(2).map((server) => server.close()));
 
@@ -70,7 +70,7 @@ describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeo
     // Then
     expect((await log.find(2)).position).toBe(1);
     await log.close();
-    await expect.poll(voters, PATIENTLY).toEqual(BROKERS);
+    await expect.poll(() => voters(), PATIENTLY).toEqual(BROKERS);
     await expect.poll(() => replaced.hasCaughtUp(), PATIENTLY).toBe(true);
     expect(await voters(2)).toEqual(BROKERS);
   });

@@ -82,8 +82,8 @@ it('manages identity data in the test engine, which forgets it with a purge', as
   const grevy = (words) =>
     run('grevy', [...words.split(' '), '--restAddress', `http://${engine.restAddress}`]);
   await grevy('group create sales');
-  await grevy('group add sales --user ann');
-  expect((await grevy('group members sales')).stdout).toMatch(/^user +ann$/m);
+  await grevy('group add sales --client shop');
+  expect((await grevy('group members sales')).stdout).toMatch(/^client +shop$/m);
 
   await fetch(`http://${engine.managementAddress}/actuator/cluster/purge`, { method: 'POST' });
 

@@ -54,6 +54,9 @@ describe.skipIf(!hasOpenssl)('a server in mode identity, with TLS', () => {
     rmSync(directory, { recursive: true });
   });
 
+  /** On Node.js 26, the clients that use grpc-js cannot connect to an IP address with TLS. */
+  const namedAddress = () => server.address.replace('127.0.0.1', 'localhost');
+
   /** What clients of the protocol read from their environment. */
   function environment(audience: string): Readonly<Record<string, string>> {
     return {
@@ -132,7 +135,7 @@ describe.skipIf(!hasOpenssl)('a server in mode identity, with TLS', () => {
 
   it('serves @camunda8/sdk', async () => {
     const camunda = new Camunda8({
-      ZEEBE_GRPC_ADDRESS: `grpcs://${server.address}`,
+      ZEEBE_GRPC_ADDRESS: `grpcs://${namedAddress()}`,
       CAMUNDA_AUTH_STRATEGY: 'OAUTH',
       CAMUNDA_OAUTH_URL: `${issuer.url}/token`,
       CAMUNDA_OAUTH_DISABLED: false,
@@ -152,7 +155,7 @@ describe.skipIf(!hasOpenssl)('a server in mode identity, with TLS', () => {
   });
 
   it('serves zeebe-node', async () => {
-    const client = new ZBClient(server.address, {
+    const client = new ZBClient(namedAddress(), {
       useTLS: true,
       customSSL: { rootCerts: readFileSync(certificate()) },
       oAuth: {

@@ -138,7 +138,8 @@ describe.skipIf(!hasOpenssl)('with TLS and tokens', () => {
     rmSync(folder, { recursive: true });
   });
   const access = (secret: string): Access => ({
-    address: server.address,
+    // On Node.js 26, the clients that use grpc-js cannot connect to an IP address with TLS.
+    address: server.address.replace('127.0.0.1', 'localhost'),
     tokenUrl: `${issuer.url}/token`,
     secret,
   });

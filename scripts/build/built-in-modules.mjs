@@ -15,9 +15,8 @@ export const builtInModules = {
       contents: `
         try {
           module.exports = require('${path}');
-        } catch (error) {
-          module.exports = process.getBuiltinModule?.('${path}');
-          if (module.exports === undefined) throw error;
+        } catch {
+          module.exports = process.getBuiltinModule('${path}');
         }`,
     }));
   },

@@ -47,7 +47,7 @@ async function writeBundle({ name, directory, manifest, entries }, shared) {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node20.15',
+    target: 'node26.2',
     banner: { js: "'use strict';" },
     // As in the server's bundle, names stay and lines are short, so that stack traces can be read.
     minifyWhitespace: true,

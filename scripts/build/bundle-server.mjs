@@ -23,6 +23,7 @@ const ENTRIES = [
   'server/dist/cluster/replica-thread-main.js',
   'server/dist/gateways/gateway-process-main.js',
   'broker/dist/exporting/exporter-thread-main.js',
+  'server/dist/exporters/check-thread-main.js',
   'gateway/dist/reader/reader-thread-main.js',
   'store/dist/checkpoint-worker.js',
   'store/dist/verify-checkpoint.js',
@@ -40,7 +41,7 @@ const withoutUnusedMetricsCode = {
   setup(bundler) {
     const namespace = 'unused';
     bundler.onResolve({ filter: /\/pushgateway$|^@opentelemetry\/api$/ }, ({ path, importer }) =>
-      importer.includes('prom-client') ? { namespace, path } : undefined,
+      /@prometheus-io[\\/]client/.test(importer) ? { namespace, path } : undefined,
     );
     bundler.onLoad({ filter: /./, namespace }, () => ({ contents: '' }));
   },
@@ -55,7 +56,7 @@ export async function bundleServer(installed) {
     entryNames: '[name]',
     bundle: true,
     platform: 'node',
-    target: 'node20.15',
+    target: 'node26.2',
     absWorkingDir: ROOT,
     logLevel: 'warning',
   };

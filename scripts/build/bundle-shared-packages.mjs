@@ -32,7 +32,7 @@ async function bundleSharedPackage(name) {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node20.15',
+    target: 'node26.2',
     banner: { js: "'use strict';" },
     // Names stay, and lines are short, so that stack traces can be read.
     minifyWhitespace: true,

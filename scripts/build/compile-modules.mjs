@@ -7,7 +7,7 @@ import { writeGenerated } from './generated-files.mjs';
 
 /** These packages are only bundled, straight from their source. */
 const BUNDLED = ['packages/grevy', 'packages/monitor'];
-const OPTIONS = { target: 'es2022', sourcemap: true, sourcesContent: false, charset: 'utf8' };
+const OPTIONS = { target: 'node26.2', sourcemap: true, sourcesContent: false, charset: 'utf8' };
 const COMPILER = JSON.stringify([version, OPTIONS]);
 
 /** @returns whether every file has compiled; esbuild prints the errors */

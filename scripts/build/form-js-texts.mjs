@@ -1,4 +1,5 @@
-// form-js has a few English texts that bypass its `translate` service. The bundle sends them through Grevy's (ADR 139).
+// form-js has two English texts that bypass its `translate` service. The bundle sends them through Grevy's (ADR 139).
+// It also replaces the comparison by which a select finds its options, for which form-js has no service.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
@@ -6,12 +7,17 @@ const TEXTS = fileURLToPath(new URL('../../packages/monitor/src/forms/form-texts
 
 const REPLACEMENTS = [
   [`emptyListMessage = 'No results'`, `emptyListMessage = translateText('No results')`],
-  [`placeholder: 'Search'`, `placeholder: translateText('Search')`],
-  [`valueLabel || 'Select'`, `valueLabel || translateText('Select')`],
   [`children: "Browse"`, `children: translateText('Browse')`],
   [
-    '`Remove list item ${itemIndex + 1}`',
-    `translateText('Remove list item {value}', { value: itemIndex + 1 })`,
+    'return options.filter(option => option.label && option.value && option.label.toLowerCase().includes(filter.toLowerCase()));',
+    'const isFound = findsLabel(filter); return options.filter(option => option.label && option.value && isFound(option.label));',
+  ],
+  // Grevy lists the chosen files below the button.
+  ['children: getSelectedFilesLabel(', 'children: selectedFiles.length === 0 && getSelectedFilesLabel('],
+  ['const isValidFilteredOption =', 'const isFound = findsLabel(filter); const isValidFilteredOption ='],
+  [
+    'filterMatches = option.label.toLowerCase().includes(filter.toLowerCase())',
+    'filterMatches = isFound(option.label)',
   ],
 ];
 
@@ -25,7 +31,7 @@ export const formJsTexts = {
         contents = contents.replace(hardCoded, translated);
       }
       return {
-        contents: `import { translate as translateText } from ${JSON.stringify(TEXTS)};\n${contents}`,
+        contents: `import { findsLabel, translate as translateText } from ${JSON.stringify(TEXTS)};\n${contents}`,
       };
     });
   },

@@ -17,7 +17,6 @@ export const SHARED_PACKAGES = {
   pg: 'pg',
   'postal-mime': 'postal-mime',
   protobufjs: 'protobufjs',
-  undici: 'undici',
   yaml: 'yaml',
 };
 

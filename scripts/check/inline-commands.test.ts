@@ -9,6 +9,7 @@ import { buildProgram } from '../../packages/cli/dist/grevy-program.js';
 const FOREIGN_FLAGS: Readonly<Record<string, readonly string[]>> = {
   'docs/guides/containers.md': ['--backupId'],
   'docs/guides/troubleshooting.md': ['--max-old-space-size'],
+  'docs/guides/upgrading.md': ['--reuse-values', '--reset-then-reuse-values'],
   'docs/reference/feel.md': ['--a'],
   'docs/reference/limits.md': ['--max-old-space-size'],
 };
@@ -30,11 +31,12 @@ function resolve(words: readonly string[], command = program): [Command, readonl
 /** @param line what follows the word `grevy`. A word in capitals stands for a value, and arguments may be left out. */
 function mistakesIn(line: string): readonly string[] {
   const [named, words] = resolve(
-    line.replace(/ (?:[|>;#]|&&) .*|; .*/, '').match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [],
+    line.replace(/ (?:[|>;#]|&&) .*|; .*|\)"$/, '').match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? [],
   );
   const command = subcommand(named, named._defaultCommandName) ?? named;
   const args: string[] = [];
   for (let index = 0; index < words.length; index++) {
+    if (words[index] === '--' && command._passThroughOptions) break;
     const [flag, value] = words[index].split('=');
     if (!flag.startsWith('--')) args.push(flag);
     else if (!has(command, flag)) return [`there is no flag ${flag}`];

@@ -29,7 +29,7 @@ function plant(mutants) {
     const built = join(ROOT, file.replace('/src/', '/dist/').replace(/\.ts$/, '.js'));
     if (!existsSync(built)) continue;
     originals.set(built, readFileSync(built));
-    writeFileSync(built, transformSync(source, { loader: 'ts', target: 'es2022' }).code);
+    writeFileSync(built, transformSync(source, { loader: 'ts', target: 'node26.2' }).code);
   }
   return { name: 'mutants', enforce: 'pre', load: (path) => sources.get(path) };
 }

@@ -44,7 +44,7 @@ async function packSeparatePackage(folder) {
       splitting: true,
       format: 'esm',
       platform: 'node',
-      target: 'node20.15',
+      target: 'node26.2',
       alias: { '@grevy/connectors': 'grevy/connectors' },
       external: ['grevy', ...Object.keys(dependencies)],
       metafile: true,

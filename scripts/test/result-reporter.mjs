@@ -8,10 +8,14 @@ const DEFAULT_FILE_TIMEOUT_MINUTES = 20;
 const FILE_TIMEOUT_MS =
   60_000 * Number(process.env.GREVY_FILE_TIMEOUT_MINUTES || DEFAULT_FILE_TIMEOUT_MINUTES);
 
-/** The message of an assertion abbreviates a list to its length, so the differing lines follow it. */
-function describe({ message, diff = '' }) {
+/**
+ * The message of an assertion abbreviates a list to its length, so the differing lines follow it. A cause comes first, because the
+ * summary cuts a long text, such as the counterexample of a property.
+ */
+function describe({ message, diff = '', cause }) {
   const differences = stripVTControlCharacters(diff).match(/^[-+] {2,}.*/gm) ?? [];
-  return [message, ...differences].join(' ');
+  const text = [message, ...differences].join(' ');
+  return cause?.message === undefined ? text : `${describe(cause)} This caused: ${text}`;
 }
 
 function resultOf(test) {

@@ -35,6 +35,14 @@ test('the summary has the differences that the message of an assertion leaves ou
   expect(lines).toContainEqual(expect.stringMatching(/^Failed: a.test.js > differs: .*\+ "the last row"/));
 });
 
+test('the summary has the cause of an error whose own message is too long for it', () => {
+  const { lines } = verdictOn(
+    `test('fails', () => { throw new Error('a'.repeat(2_000), { cause: new Error('the cause') }); });`,
+  );
+
+  expect(lines).toContainEqual(expect.stringMatching(/^Failed: a.test.js > fails: the cause .* aaa/));
+});
+
 test('a file that hangs is red', () => {
   const { isGreen, lines } = verdictOn(`test('hangs', () => { for (;;); });`, {
     GREVY_FILE_TIMEOUT_MINUTES: 0.02,

@@ -6,13 +6,18 @@ groups:
       # An outage may leave no series at all: pods that crash get new addresses, and pods that are not scheduled have no target.
       # So this rule remembers each cluster, at first by its last metrics and then by the alert's own series, which never expires.
       # Brokers before 1.7 lack grevy_server_ready, and count as ready while they serve metrics.
+      # A restored copy is meant to be removed, so it is left out for longer than that memory lasts, unless it has been released.
+      # Nor does a ready copy hide the outage of a cluster with the same labels.
       - alert: GrevyClusterDown
         expr: >-
           count by (namespace, job) (last_over_time(grevy_server_ready[1h]) or
           last_over_time(grevy_cluster_configuration_version[1h]) or
           last_over_time(ALERTS{alertname="GrevyClusterDown"}[1d])) unless on (namespace, job)
-          (grevy_server_ready == 1 or (grevy_cluster_configuration_version unless on (namespace, job, instance)
-          grevy_server_ready)) unless on (namespace, job) grevy_cluster_removed
+          ((grevy_server_ready == 1 or (grevy_cluster_configuration_version unless on (namespace, job, instance)
+          grevy_server_ready)) unless on (namespace, job, instance) grevy_restored_copy == 1) unless on (namespace, job)
+          grevy_cluster_removed unless on (namespace, job)
+          (last_over_time(grevy_restored_copy[25h]) == 1 unless on (namespace, job)
+          last_over_time(grevy_restored_copy[2d]) == 0)
         for: 3m
         labels: { severity: critical }
         annotations:
@@ -30,7 +35,8 @@ groups:
         expr: >-
           up == 0 and on (job, instance) (last_over_time(grevy_cluster_configuration_version[1d]) or
           last_over_time(grevy_nats_up[1d]) or last_over_time(grevy_server_ready[1d]) or
-          last_over_time(ALERTS{alertname="GrevyServerDown"}[1d]))
+          last_over_time(ALERTS{alertname="GrevyServerDown"}[1d])) unless on (job, instance)
+          last_over_time(grevy_restored_copy[25h]) == 1
         for: 5m
         labels: { severity: critical }
         annotations:
@@ -118,6 +124,12 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: 'Exporter {{ $labels.exporter }} is blocked on partition {{ $labels.partition }}.'
+      - alert: GrevyExporterMissing
+        expr: max by (namespace, job, exporter) (grevy_exporter_missing) == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: 'Exporter {{ $labels.exporter }} is missing from the settings.'
       - alert: GrevyPostgresqlBlocked
         expr: grevy_postgresql_blocked == 1
         for: 5m
@@ -188,11 +200,11 @@ groups:
         annotations:
           summary: 'Most replicas of the log of partition {{ $labels.partition }} are down.'
       - alert: GrevyBrokerUnreachable
-        expr: min by (namespace, job, broker) (grevy_broker_up) == 0
+        expr: grevy_broker_up == 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: 'Broker {{ $labels.broker }} sends no heartbeats.'
+          summary: '{{ $labels.instance }} receives no heartbeats from broker {{ $labels.broker }}.'
       - alert: GrevyReplicaDown
         expr: max by (namespace, job, partition, broker) (grevy_replica_up) == 0
         for: 5m

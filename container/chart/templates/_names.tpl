@@ -29,3 +29,8 @@ app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- define "grevy.serviceAccount" -}}
 {{- .Values.serviceAccount.name | default (ternary (include "grevy.name" .) "" .Values.serviceAccount.create) -}}
 {{- end -}}
+
+{{/* Not empty for a restored copy that gets no Ingress and no load balancer, because its values probably name production's. */}}
+{{- define "grevy.isHidden" -}}
+{{- if and .Values.restore.copy (not .Values.restore.expose) }}true{{ end -}}
+{{- end -}}

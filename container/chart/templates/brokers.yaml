@@ -1,4 +1,3 @@
-{{- include "grevy.defaults" . -}}
 {{- $name := include "grevy.name" . -}}
 {{- $size := int .Values.clusterSize -}}
 {{- if gt (int .Values.replicationFactor) $size -}}

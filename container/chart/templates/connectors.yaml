@@ -1,5 +1,5 @@
-{{- include "grevy.defaults" . -}}
-{{- if .Values.connectors.enabled }}
+{{- /* A restored copy gives connectors no work, and production's values may point them at production. */ -}}
+{{- if and .Values.connectors.enabled (not .Values.restore.copy) }}
 {{- $name := include "grevy.name" . }}
 apiVersion: apps/v1
 kind: Deployment

@@ -1,9 +1,8 @@
-{{- include "grevy.defaults" . -}}
 {{- $name := include "grevy.name" . -}}
 {{- /* Controllers take the protocol of a backend from annotations, so each port has an Ingress of its own. */ -}}
 {{- $suffixes := dict "http" "" "grpc" (ternary "" "-grpc" (empty (.Values.grpcService).annotations)) "webhooks" "-connectors" -}}
 {{- range $port, $_ := .Values.ingress }}
-{{- if .host }}
+{{- if and .host (not (include "grevy.isHidden" $)) (not (and $.Values.restore.copy (eq $port "webhooks"))) }}
 {{- if and (eq $port "webhooks") (not $.Values.connectors.enabled) }}
 {{- fail "ingress.webhooks needs connectors.enabled." }}
 {{- end }}

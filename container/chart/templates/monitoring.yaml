@@ -11,8 +11,13 @@ spec:
   selector:
     matchLabels: {{- include "grevy.selector" . | nindent 6 }}
   podMetricsEndpoints:
-    - { port: management, path: /actuator/prometheus }
-{{- if .Values.connectors.enabled }}
+    - port: management
+      path: /actuator/prometheus
+      {{- if .Values.restore.copy }}
+      # Until they have found each other, the brokers of a copy report only this metric, by which GrevyClusterDown would remember them.
+      metricRelabelings: [{ sourceLabels: [__name__], regex: grevy_server_ready, action: drop }]
+      {{- end }}
+{{- if and .Values.connectors.enabled (not .Values.restore.copy) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -26,7 +31,8 @@ spec:
     - { port: management, path: /actuator/prometheus }
 {{- end }}
 {{- end }}
-{{- if .Values.monitoring.rules }}
+{{- /* The rules and the dashboard cover all clusters, so a copy's would repeat production's alerts and replace its dashboard. */}}
+{{- if and .Values.monitoring.rules (not .Values.restore.copy) }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -35,7 +41,7 @@ metadata:
   labels: {{ toJson $labels }}
 spec: {{- .Files.Get "monitoring/alerts.yaml" | nindent 2 }}
 {{- end }}
-{{- if .Values.monitoring.dashboard }}
+{{- if and .Values.monitoring.dashboard (not .Values.restore.copy) }}
 ---
 apiVersion: v1
 kind: ConfigMap

@@ -1,4 +1,3 @@
-{{- include "grevy.defaults" . -}}
 {{- $policy := .Values.networkPolicy -}}
 {{- if $policy.enabled }}
 apiVersion: networking.k8s.io/v1

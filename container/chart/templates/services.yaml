@@ -1,22 +1,21 @@
-{{- include "grevy.defaults" . -}}
+{{- $isHidden := include "grevy.isHidden" . -}}
 # For clients and browsers.
 apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "grevy.name" . }}
   labels: {{- include "grevy.labels" . | nindent 4 }}
-  annotations: {{ toJson .Values.service.annotations }}
+  annotations: {{ toJson (ternary .Values.service.annotations dict (not $isHidden)) }}
 spec:
   {{- /* Without the default, a type that was set with kubectl survives an upgrade. */}}
-  {{- if ne .Values.service.type "ClusterIP" }}
+  {{- if and (ne .Values.service.type "ClusterIP") (not $isHidden) }}
   type: {{ .Values.service.type }}
   {{- end }}
   selector: {{- include "grevy.selector" . | nindent 4 }}
   ports:
     - { name: grpc, port: 26500, targetPort: grpc }
     - { name: http, port: 8080, targetPort: http }
-{{- /* The values of an older chart, which --reuse-values brings, lack grpcService. */}}
-{{- with (.Values.grpcService).annotations }}
+{{- with and (not $isHidden) (.Values.grpcService).annotations }}
 ---
 # For an ingress controller that takes the protocol of all ports of a Service from its annotations.
 apiVersion: v1

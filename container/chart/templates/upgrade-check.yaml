@@ -1,4 +1,3 @@
-{{- include "grevy.defaults" . -}}
 {{- $name := include "grevy.name" . -}}
 {{- $check := .Values.upgradeCheck -}}
 {{- if $check.enabled }}

@@ -55,17 +55,33 @@ function statementsOf(message: string): readonly string[] {
 }
 
 const MONTH_OR_WEEKDAY =
-  /\b(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sep(?:t|tember)?|Oct(?:ober)?|(?:Nov|Dec)(?:ember)?|(?:Mon|Fri|Sun)(?:day)?|Tue(?:sday)?|Wed(?:nesday)?|Thu(?:rsday)?|Sat(?:urday)?|[AP]M|[A-Z]{1,2}[SDE]T)\b/g;
+  /\b(?:Jan(?:uary)?|Feb(?:ruary)?|Mar(?:ch)?|Apr(?:il)?|May|June?|July?|Aug(?:ust)?|Sep(?:t|tember)?|Oct(?:ober)?|(?:Nov|Dec)(?:ember)?|(?:Mon|Fri|Sun)(?:day)?|Tue(?:sday)?|Wed(?:nesday)?|Thu(?:rsday)?|Sat(?:urday)?|(?<=[\d#] ?)(?:[AP]M|[A-Z]{1,2}[SDE]T))\b/g;
+
+/** Matches quoted text. An apostrophe within a word does not open a quote. */
+const QUOTED =
+  /"(?:[^"\\\n]|\\.)*"|(?<![a-z])'[^'\n]*'|`[^`\n]*`|[“„][^”“\n]*[”“]|‘[^’\n]*’|«[^»\n]*»|「[^」\n]*」/gi;
+/** Matches the rest of a message from the start of a quoted object or list. `reasonsIn` picks the strings in it that matter. */
+const STRUCTURE = /"?(?:\{|\[\s*\\?["'{])[^]*/;
+/**
+ * Matches a word that announces a name. A name can be recognized only in this way, because a state such as `Rejected` is
+ * capitalized or quoted too. Commands change all incidents of a cause, so causes stay apart in case of doubt.
+ */
+const NAME_LABEL = /(?<=\b(?:[Cc]ustomer|[Uu]ser|[Ee]mployee|[Rr]ecipient|[Pp]roduct):? )/;
+const QUOTED_NAME = new RegExp(`${NAME_LABEL.source}(?:${QUOTED.source})`, 'g');
+const PLAIN_NAME = new RegExp(
+  `${NAME_LABEL.source}\\p{Lu}\\p{Ll}+(?:[ -]\\p{Lu}\\p{Ll}+)*(?![\\p{L}\\d_])`,
+  'gu',
+);
+/** Matches a status code whose response body is a single JSON string. */
+const WHOLE_RESPONSE = /(?<=\b[3-5]\d\d[ a-z]*: ")[^"{]*(?="$)/i;
+/** Matches a word, together with the label before it if the word is a short error code, as in `code 51`. */
+const WORD = /(\b(?:code|errno|state|status)[ :=]{1,3}["']?[a-z_]*\d{1,5}(?![\w-]|[.,:/]\d))|\w+(?:-\w+)*/gi;
 
 /**
  * The patterns for the parts of a message that vary between incidents, each with its placeholder. They are applied in this order.
  */
 const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
-  // Matches quoted text. An apostrophe within a word does not open a quote.
-  [
-    /"(?:[^"\\\n]|\\.)*"|(?<![a-z])'[^'\n]*'|`[^`\n]*`|[“„][^”“\n]*[”“]|‘[^’\n]*’|«[^»\n]*»|「[^」\n]*」/gi,
-    '…',
-  ],
+  [QUOTED_NAME, '…'],
   // Matches URLs, e-mail addresses and file paths.
   [
     /\b[a-z][a-z\d+.-]{1,20}:\/\/\S+|(?<![\w.+-])[\w.+-]+@[\w-]+\.[\w.-]*\w|(?<![\w/])\/[\w.~%-]+\/\S*|\b[a-z]:\\\S+/gi,
@@ -79,17 +95,12 @@ const VARYING_PARTS: readonly (readonly [RegExp, string])[] = [
 /** Matches an HTTP error status in a message. The number must be at the start, in brackets, or after a word such as "status". */
 const STATUS_CODE =
   /(?:30[0-8]|4[0-3]\d|451|499|5[0-3]\d)(?<=(?:^|[[(]|(?:status|code|http(?:\/[\d.]{1,3})?|error|exception|response|returned|responded|(?:responded|failed) with)[\s"'\\:=]{1,6})\d{3})(?!\w|[.,:/-]\d| ?ms\b)/i;
-/**
- * Matches a capitalized word inside a sentence, which is probably a name. A word that begins a new sentence after a colon is not
- * matched.
- */
-const NAME = /(?:(?<=[^.!?:] |[\p{L}]-|\()|(?<=: )(?!\p{L}+ \p{Ll}))\p{Lu}\p{Ll}+(?![\p{L}\d_])/gu;
 /** A private-use character, which keeps the place of the status code while the other numbers are replaced. */
 const STATUS_PLACE = '\ue000';
 
 /**
  * Returns the text that all messages with the same cause share. It has no stack frames, `#` for ids, dates and numbers other than
- * a status code, and `…` for quoted text and addresses. The reasons in a quoted response are appended. The read model stores this
+ * an error code, and `…` for addresses, names and the strings of a quoted response. The reasons in that response are appended. The read model stores this
  * text, so an incident keeps the cause and the cause ID that it was created with.
  */
 export function causeOf(message: string): string {
@@ -100,29 +111,27 @@ export function causeOf(message: string): string {
   return distinct.size === 0 ? outlineOf(text) : `${outlineOf(text)} (${[...distinct].join('; ')})`;
 }
 
-/**
- * Replaces capitalized words inside a sentence with `…`, because they name customers or products. A title such as "Not Found" is
- * kept.
- */
+/** Replaces the names in the reason of a response with `…`. A title such as "Customer Not Found" is kept. */
 function withoutNames(reason: string): string {
-  if (!/(?<!\p{L})\p{Ll}{2}/u.test(reason)) return reason;
-  return reason.replace(NAME, '…').replace(/…(?:[ -]…)+/g, '…');
+  return /(?<!\p{L})\p{Ll}{2}/u.test(reason) ? reason.replace(PLAIN_NAME, '…') : reason;
 }
 
 function outlineOf(quoted: string): string {
   // Spring's clients quote a JSON response without escaping its inner quotes. The outer quotes are removed so that the inner ones
   // pair up correctly.
-  const text = quoted.replace(/"(\{"[^]*\})"/, '$1');
+  const text = quoted.replace(/"(\{"[^]*\})"/, '$1').replace(WHOLE_RESPONSE, withoutNames);
+  const outline = (some: string) =>
+    withPlaceholders(some.replace(STRUCTURE, (rest) => rest.replace(QUOTED, '…')));
   const [status] = STATUS_CODE.exec(text) ?? [];
-  if (status === undefined) return withPlaceholders(text);
-  const cause = withPlaceholders(text.replace(STATUS_CODE, STATUS_PLACE));
+  if (status === undefined) return outline(text);
+  const cause = outline(text.replace(STATUS_CODE, STATUS_PLACE));
   // If the status code was inside quoted text that has been replaced, append it.
   return cause.includes(STATUS_PLACE) ? cause.replace(STATUS_PLACE, status) : `${cause} (${status})`;
 }
 
 function withPlaceholders(text: string): string {
   return VARYING_PARTS.reduce((rest, [part, placeholder]) => rest.replace(part, placeholder), text)
-    .replace(/\w+(?:-\w+)*/g, (word) => (isId(word) ? '#' : word))
+    .replace(WORD, (word, code?: string) => (code === undefined && isId(word) ? '#' : word))
     .replace(/\s+/g, ' ')
     .replace(/(?<!\w)-#/g, '#')
     .replace(/([#…])(?:(?:[.,:/+=-]|[,:] )?[#…])+/g, '$1');

@@ -1,4 +1,5 @@
 /** The files that an export of the history can give, for the server, the command line and the monitor. */
+import { valuesOf } from './search/conditions.js';
 
 export const EXPORT_CONTENTS = ['instances', 'user-tasks', 'event-log'] as const;
 export type ExportContent = (typeof EXPORT_CONTENTS)[number];
@@ -23,8 +24,5 @@ export function exportFileName(content: ExportContent, format: ExportFormat): st
 
 /** The names in a list that a person has typed, such as `total, customer.city`. */
 export function variableNamesIn(list: string): readonly string[] {
-  return list
-    .split(',')
-    .map((name) => name.trim())
-    .filter((name) => name !== '');
+  return valuesOf(list);
 }

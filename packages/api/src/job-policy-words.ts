@@ -105,3 +105,13 @@ export function formatBacklog({ backlog = [] }: Partial<JobType>): string {
     })
     .join(', ');
 }
+
+/** Returns the fields that an edit of a policy replaces. A policy that does not exist has none of them. */
+export function limitsOf({
+  backoff = null,
+  maxTimeouts = null,
+  maxActive = null,
+  rate = null,
+}: Partial<JobPolicy> = {}) {
+  return { backoff, maxTimeouts, maxActive, rate };
+}

@@ -137,5 +137,8 @@ export const MAX_NAMES_OF_STEP_WAIT = 100;
  */
 export const MAX_REFRESHED_COPIES = 200;
 
+/** The most cases that one request checks for outdated copies. Each is a command of its own, and all are sent at once. */
+export const MAX_CHECKED_CASES = 50;
+
 /** The maximum number of time zones whose rules stay loaded for comparing dates. About 600 zone names exist. */
 export const MAX_KEPT_TIME_ZONES = 1_000;

@@ -1,4 +1,5 @@
 /** The findings of a migration that `--strict` refuses, each with the ID that `--accept` takes. */
+import { conflictIdOf as idOf, idOfTokenConflict } from '@grevy/protocol/migration-conflicts';
 import type {
   KeptModel,
   KeptProperty,
@@ -6,29 +7,14 @@ import type {
   MigrationResult,
   MigrationVariables,
   MissingVariable,
-  TokenConflict,
 } from './grevy/migration.js';
 import {
   formatKeptModel,
   formatKeptProperty,
   formatMissingVariable,
-  formatPartlyCompared,
   formatTokenConflict,
-  formatUncheckedTokens,
   formatUncheckedVariables,
 } from './migration-words.js';
-
-/**
- * Builds a conflict's ID from its kind and its place in the target. The ID contains no key, version or value, so it is the same
- * in every run and installation. It needs no shell quoting, and has no comma.
- */
-function idOf(kind: string, ...names: readonly string[]): string {
-  const escaped = (name: string) =>
-    name.replaceAll(/[^\p{L}\p{N}_.-]/gu, (character) => `%${character.codePointAt(0)?.toString(16) ?? ''}`);
-  return [kind.toLowerCase().replaceAll('_', '-'), ...names.filter((name) => name !== '').map(escaped)].join(
-    ':',
-  );
-}
 
 export function idOfProperty({ property, elementId, name }: KeptProperty): string {
   return idOf(property, elementId, name);
@@ -44,10 +30,6 @@ export function idOfModel({ kind, calledProcessId, elementId }: KeptModel): stri
 
 export function idOfVariable({ name }: Pick<MissingVariable, 'name'>): string {
   return idOf('missing-variable', name);
-}
-
-export function idOfTokenConflict({ kind, elementId, otherElementId }: TokenConflict): string {
-  return idOf(kind, elementId, otherElementId);
 }
 
 type Findings = MigrationResult & Partial<MigrationVariables>;
@@ -74,16 +56,10 @@ export function conflictsOf(findings: Findings): readonly MigrationConflict[] {
 }
 
 export function uncheckedParts(findings: Findings): readonly MigrationConflict[] {
-  const { instancesWithUncheckedVariables = 0, uncheckedVariableReasons: reasons = [] } = findings;
-  const part = (name: string, count: number, format: (instances: string) => string) => {
-    const instances = `${count.toLocaleString('en')} process instance${count === 1 ? '' : 's'}`;
-    return count === 0 ? [] : [{ id: idOf('unchecked', name), message: format(instances), count }];
-  };
+  const { instancesWithUncheckedVariables: count = 0, uncheckedVariableReasons: reasons = [] } = findings;
+  if (count === 0) return [];
+  const instances = `${count.toLocaleString('en')} process instance${count === 1 ? '' : 's'}`;
   return [
-    ...part('variables', instancesWithUncheckedVariables, (instances) =>
-      formatUncheckedVariables(instances, reasons),
-    ),
-    ...part('properties', findings.partlyComparedInstances, formatPartlyCompared),
-    ...part('tokens', findings.instancesWithUncheckedTokens, formatUncheckedTokens),
+    { id: idOf('unchecked', 'variables'), message: formatUncheckedVariables(instances, reasons), count },
   ];
 }

@@ -111,14 +111,6 @@ export function listedProperties({
   );
 }
 
-/**
- * Formats the note that headers, inputs and tasks were not compared.
- * @param instances the number of instances with its noun, such as `3 process instances`
- */
-export function formatPartlyCompared(instances: string): string {
-  return `Headers, inputs and tasks were not compared in ${instances}, because the server is older or its upgrade has not finished.`;
-}
-
 type KeptPlace = Pick<KeptModel, 'calledProcessId' | 'elementId' | 'kind' | 'id'>;
 
 export function formatKeptModel({
@@ -176,21 +168,17 @@ export function formatMissingVariable({
 /**
  * Formats the note that variables were not checked.
  * @param instances the number of instances with its noun, such as `3 process instances`
- * @param reasons why they were not checked; a server of 1.5 gives no reasons
+ * @param reasons why they were not checked
  */
 export function formatUncheckedVariables(instances: string, reasons: readonly string[]): string {
-  return [`The variables of ${instances} were not checked.`, ...reasons.map(withPermissionAdvice)].join(' ');
+  return [
+    `The variables of ${instances} were not checked.`,
+    ...reasons.map((text) => withPermissionAdvice(text)),
+  ].join(' ');
 }
 
-/**
- * Formats the note that tokens were not checked.
- * @param instances the number of instances with its noun, such as `3 process instances`
- */
-export function formatUncheckedTokens(instances: string): string {
-  return `The tokens of ${instances} were not compared with the gateways of the target, because the server is older or its upgrade has not finished.`;
-}
-
-export function formatTokenConflict({ kind, elementId, otherElementId, repeatedIds }: TokenConflict): string {
+export function formatTokenConflict(conflict: TokenConflict): string {
+  const { kind, elementId, otherElementId, repeatedIds, suggestedElementId } = conflict;
   switch (kind) {
     case 'STUCK_JOIN':
       return `The join '${elementId}' would wait for ever, because the branch with '${otherElementId}' gets no token.`;
@@ -204,11 +192,23 @@ export function formatTokenConflict({ kind, elementId, otherElementId, repeatedI
       return `'${elementId}' may have run already, and would run again, because the target has it further on.`;
     case 'SKIPPED_STEP':
       return `'${elementId}' has not run yet, and would be skipped, because the target has it earlier.`;
+    case 'LOST_COMPENSATION':
+      return (
+        `'${elementId}' has completed, and could no longer be compensated, because its boundary event '${otherElementId}' is not mapped. ` +
+        `To keep the compensation, map that event, as in --map ${otherElementId}=${suggestedElementId || 'NEW_ID'}.`
+      );
+    case 'NEW_COMPENSATION':
+      return `'${elementId}' may have completed already, and the target's new handler '${otherElementId}' would not compensate that work.`;
     case 'TOO_LARGE':
       return `Not everything was checked, because '${elementId}' has too many parallel branches, loops or findings.`;
     default:
       return `There is a conflict at '${elementId}': ${formatUnknownKind(kind)}.`;
   }
+}
+
+/** Whether the conflict is about a completed activity. Waiting for the instance to move on does not resolve such a conflict. */
+export function isOfCompensation({ kind }: TokenConflict): boolean {
+  return kind === 'LOST_COMPENSATION' || kind === 'NEW_COMPENSATION';
 }
 
 export const TOKEN_CONFLICT_ADVICE =

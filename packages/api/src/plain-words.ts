@@ -17,27 +17,8 @@ function reworded(text: string, rules: readonly Rule[]): string {
   return text;
 }
 
-/** The rules for the XML reader's errors about a file that is not well-formed. */
-const SYNTAX: readonly Rule[] = [
-  [
-    /^Content is not allowed in prolog\.$/,
-    () => 'The file does not begin as XML does, with "<", or has another encoding than its first line says.',
-  ],
-  [
-    /^The processing instruction target matching "\[xX\]\[mM\]\[lL\]" is not allowed\.$/,
-    () => 'Something stands before "<?xml".',
-  ],
-  [/^Content is not allowed in trailing section\.$/, () => 'Something follows the end of the model.'],
-  [/^Premature end of file\.$/, () => 'The file is empty or ends too early.'],
-  [
-    /^XML document structures must start and end within the same entity\.$/,
-    () => 'The file ends in the middle of an element.',
-  ],
-  [/^DOCTYPE is disallowed when the feature "[^"]*" set to true\.$/, () => 'A DOCTYPE is not allowed.'],
-  [
-    /^(?:Invalid|Expected) byte \d of \d-byte UTF-8 sequence\.$/,
-    () => 'A character is not saved as UTF-8, though the file says so: save it again in this encoding.',
-  ],
+/** The rule that removes the code from a violation of the schema. */
+const SCHEMA_CODE: readonly Rule[] = [
   [/^(?:cvc-[\w.-]+|UndeclaredPrefix): (.*)$/, (violation) => reworded(violation, SCHEMA)],
 ];
 
@@ -230,7 +211,7 @@ export function inPlainWords(text: string): string {
 
 /** Rewords the message of one problem in a file. The message does not include the location. */
 export function problemInPlainWords(message: string): string {
-  return reworded(message, [...VIOLATION, ...SYNTAX, ...MODEL]);
+  return reworded(message, [...VIOLATION, ...SCHEMA_CODE, ...MODEL]);
 }
 
 /** Whether an incident is that of a job that has no retries left. Each kind of job has its own type for that. */
@@ -246,7 +227,7 @@ export function incidentInPlainWords(errorType: string, message: string): string
 }
 
 function inLine(line: string, problem: string): string {
-  return `line ${line}: ${reworded(problem, SYNTAX)}`;
+  return `line ${line}: ${reworded(problem, SCHEMA_CODE)}`;
 }
 
 function expected(names: string): string {

@@ -15,17 +15,16 @@ export interface Reasons {
  */
 const ENTRY =
   /(?<=[{[,])\s*(?:\\?["']?([\w@-]+)\\?["']?\s*[:=]\s*(?:\[\s*)?)?(?:(\\?["'])((?:(?!\2)(?:[^\\]|\\.))*)\2|(\d+))(?=\s*[,}\]])/g;
-/** Matches a status code whose response body is a single JSON string. */
-const WHOLE_RESPONSE = /\b[3-5]\d\d[ a-z]*: "([^"{]*[^"{…])"$/i;
 const CODE_KEY = /^(?:(?:err|error|fault|reason|result|decline|sub)[_-]?)?code$|^errno$/i;
 const CODE = /^[a-z_.-]*\d{1,5}$/i;
 const REASON_KEY =
-  /(?:message|msg|error|reason)s?$|^(?:error|fault|decline)[_-]?(?:code|description|details?|string|text|type)$|^(?:code|details?|title|type|status|cause|field|param)$/i;
+  /(?:message|msg|error|reason|state|status|result|outcome)s?$|^(?:error|fault|decline)[_-]?(?:code|description|details?|string|text|type)$|^(?:code|details?|title|type|cause|field|param)$/i;
 /**
  * Matches a constant such as `CARD_EXPIRED`. A value under an unknown key counts as an error reason only if it is such a constant
  * or a phrase.
  */
 const CONSTANT = /^[a-z]+(?:_[a-z]+)+$/i;
+const CAPITALIZED = /^\p{Lu}\p{L}+$/u;
 const SENTENCE = /\p{L}{2} \p{Ll}{2}/u;
 
 export function reasonsIn(message: string): Reasons {
@@ -37,13 +36,13 @@ export function reasonsIn(message: string): Reasons {
   const named = entries.filter(({ key }) => REASON_KEY.test(key) || CODE_KEY.test(key));
   // Fields with unknown names often just repeat the request. They are used only if no well-known field, such as `message`,
   // explains the failure in words.
-  const others = named.some(({ text }) => isWorded(text)) ? [] : entries.filter(({ text }) => isWorded(text));
+  const worded = named.some(({ text }) => isWorded(text)) ? [] : entries.filter(({ text }) => isWorded(text));
+  // If nothing else explains the failure, a single word such as `Rejected` may do so.
+  const others =
+    named.length + worded.length > 0 ? worded : entries.filter(({ text }) => CAPITALIZED.test(text));
   return {
     codes: codes.map(({ text }) => text),
-    texts: [
-      ...[...named, ...others].map(({ text }) => text),
-      ...(WHOLE_RESPONSE.exec(message)?.slice(1) ?? []),
-    ],
+    texts: [...named, ...others].map(({ text }) => text),
   };
 }
 

@@ -102,12 +102,39 @@ describe('the cause of a quoted response', () => {
   });
 
   it.each([
-    ['{"message":"No \\"red shoes\\" left"}', '{"message":"No \\"hat\\" left"}'],
+    ['{"message":"No product \\"red shoes\\" left"}', '{"message":"No product \\"hat\\" left"}'],
     ['{"code":"9f2c41d7"}', '{"code":"a01b77e3"}'],
     ['{"error":"denied","message":"Too long…"', '{"error":"denied","message":"Too…"'],
     ['No product "red shoes"', 'No product "green hat"'],
   ])('is the same for %s and %s', (one, other) => {
     expect(causeOf(`400: ${one}`)).toBe(causeOf(`400: ${other}`));
+  });
+});
+
+describe('in case of doubt, causes stay apart', () => {
+  const FORMS = [
+    'The payment is in state W',
+    'The payment is in state "W"',
+    "Cannot refund a payment that is 'W'",
+    '409: {"message":"The payment is in state W"}',
+    '409: {"message":"The payment is \\"W\\""}',
+    '409: {"detail":"Cannot refund: W"}',
+    '409: {"message":"Cannot refund the payment","paymentState":"W"}',
+    '409: {"payment":"W"}',
+    '409 Conflict: "The payment is in state W"',
+  ];
+
+  it.each(FORMS)('by the state in %s', (form) => {
+    const states = ['Rejected', 'Settled', 'LOST', 'PAST'];
+    expect(new Set(states.map((state) => causeOf(form.replace('W', state)))).size).toBe(states.length);
+  });
+
+  it.each([
+    ['The bank said "card expired"', 'The bank said "card stolen"'],
+    ['Declined with code 51', 'Declined with code 54'],
+    ['Declined (error code: E12)', 'Declined (error code: E13)'],
+  ])('for %j and %j', (one, other) => {
+    expect(causeOf(one)).not.toBe(causeOf(other));
   });
 });
 

@@ -1,30 +1,8 @@
 // The findings of a migration, grouped over instances and put into words (ADR 135).
 import { expect, it } from 'vitest';
-import { groupedByVariable, resultOfReport } from '../src/grevy/migration.js';
+import { groupedByVariable } from '../src/grevy/migration.js';
 import { withPermissionAdvice } from '../src/identity/permission-advice.js';
 import { formatTokenConflict } from '../src/migration-words.js';
-
-it.each([
-  [true, 0, []],
-  [false, 1, ['JOB_TYPE']],
-])(
-  'counts an instance as partly checked unless its broker reports everything (%s)',
-  (reports, count, properties) => {
-    const result = resultOfReport('7', {
-      ...{
-        reportsKeptProperties: reports,
-        reportsTokenConflicts: reports,
-        keptProperties: [],
-        tokenConflicts: [],
-        immediateEvents: [],
-      },
-      ...{ changedEvents: [], changedJobs: [{ elementId: 'pay', kept: 'a', target: 'b' }] },
-    });
-
-    expect(result).toMatchObject({ instancesWithUncheckedTokens: count, partlyComparedInstances: count });
-    expect(result.keptProperties.map(({ property }) => property)).toEqual(properties);
-  },
-);
 
 it('groups the instances that keep the same model with the same misfits', () => {
   const keeps = (key: string, misfits: string[]) => ({

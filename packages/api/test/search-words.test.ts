@@ -72,6 +72,10 @@ it.each([
   ['"אבי כהן" +4930', 'אבי\u200f כהן \u202a+49\u200e 30', true],
   ['schifffahrt', 'Schiff\u00adfahrt', true],
   ['"van der"', 'der van', false],
+  ['"r&d"', 'Our R&D plan', true],
+  ['"R&D"', 'Third card', false],
+  ['"C#"', 'C course', false],
+  ['"Müller, A."', 'Mueller,  A. B.', true],
   [`${'Å'.repeat(100)}x`, 'A'.repeat(300), false],
   [`${'aaä'.repeat(100)}x`, 'Å'.repeat(400), false],
 ])('finds "%s" in "%s": %s', (text, name, isFound) => {

@@ -24,7 +24,6 @@ export {
   leavesOf,
   mappedTargetsOf,
   originOf,
-  outerReadsOf,
   type MappedRead,
   type MappedTarget,
 } from './model/mapped-targets.js';

@@ -1,5 +1,5 @@
 /** Reads a BPMN file into executable processes (spec 10 §7.1, steps 1 to 3). */
-import { descendantsOf, readXml, type XmlDocument } from '@grevy/xml';
+import { descendantsOf, readXml, type XmlDocument, type XmlOrigin } from '@grevy/xml';
 import { BuildFailure } from './build/build-failure.js';
 import { buildProcess, checkIds } from './build/process.js';
 import { BpmnDocument, idOf, isBpmn, UnresolvedFlow } from './document/bpmn-document.js';
@@ -23,6 +23,8 @@ export interface BpmnResource {
 export interface ReadBpmnOptions extends DeploymentEvaluation {
   /** Whether tasks with `zeebe:userTask` are to run as jobs (spec 31 §9). */
   readonly runsUserTasksAsJobs?: boolean | undefined;
+  /** Whether another server has stored the file, as in an import. Its encoding is then read as that of a deployed file. */
+  readonly isStored?: boolean;
 }
 
 export type ReadBpmnResult =
@@ -46,7 +48,7 @@ const DESIGN = new RuleSet(DESIGN_RULES);
  */
 export function readBpmn(resource: BpmnResource, options: ReadBpmnOptions): ReadBpmnResult {
   const { meter } = options;
-  const xml = readDefinitions(resource, meter);
+  const xml = readDefinitions(resource, options.isStored === true ? 'stored' : 'new', meter);
   if (!xml.ok) return xml;
   return guard(resource, () => {
     const semantics = new Semantics(LATEST_SEMANTICS_LEVEL, options.runsUserTasksAsJobs);
@@ -72,7 +74,7 @@ export function readDeployedBpmn(
   semanticsLevel = LATEST_SEMANTICS_LEVEL,
   runsUserTasksAsJobs = false,
 ): ReadBpmnResult {
-  const xml = readDefinitions(resource);
+  const xml = readDefinitions(resource, 'stored');
   if (!xml.ok) return xml;
   const semantics = new Semantics(semanticsLevel, runsUserTasksAsJobs);
   return guard(resource, () => build(new BpmnDocument(xml.document, semantics), new ExpressionCompiler()));
@@ -80,8 +82,8 @@ export function readDeployedBpmn(
 
 type XmlResult = { readonly ok: true; readonly document: XmlDocument } | Rejected;
 
-function readDefinitions({ name, bytes }: BpmnResource, meter?: ReadMeter): XmlResult {
-  const xml = readXml(bytes, bpmnSchema(), meter);
+function readDefinitions({ name, bytes }: BpmnResource, origin: XmlOrigin, meter?: ReadMeter): XmlResult {
+  const xml = readXml(bytes, bpmnSchema(), meter, origin);
   if (xml.ok) return xml;
   const { severity, line, message } = xml.problem;
   const kind = severity === 'fatal' ? 'Fatal Error' : 'Error';

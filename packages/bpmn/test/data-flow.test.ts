@@ -19,6 +19,29 @@ function dataOf(files) {
   return readModelData(sources);
 }
 
+it('reads the elements of a kept process once, and gives them the forms and the file of each analysis', () => {
+  const bytes = new TextEncoder().encode(
+    modelToXml(`process leave
+      start: startEvent
+      ask: userTask native=true formId=ask in.days="=1"
+      f1: start -> ask`),
+  );
+  const { processes } = readBpmn(
+    { name: 'a.bpmn', bytes },
+    { runtime: { nowMs: 0, zone: 'UTC', random: () => 0 } },
+  );
+  const model = { file: 'a.bpmn', kind: 'bpmn', xml: parseXml(bytes).document, processes };
+  const form = { file: 'ask.form', kind: 'form', json: '{"id":"ask","components":[]}' };
+  const taskOf = (...sources) => readModelData(sources).elements.find(({ element }) => element.id === 'ask');
+
+  const [first, second] = [taskOf(model), taskOf({ ...model, file: 'b.bpmn' }, form)];
+  const parsedAnew = taskOf({ ...model, xml: parseXml(bytes).document });
+
+  expect(second.texts).toBe(first.texts);
+  expect([first.form, second.form?.properties.id, second.file]).toEqual([undefined, 'ask', 'b.bpmn']);
+  expect(parsedAnew.xml).not.toBe(first.xml);
+});
+
 const mistakes = (...edits) =>
   [...findMistakes(dataOf(onboardingFiles(...edits)))].map(({ message, isCertain = false }) => ({
     message,

@@ -1,6 +1,6 @@
 import { compileUnaryTests, fromJson } from '@grevy/feel';
 import { parseXml } from '@grevy/xml';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { findMistakes, readModelData } from '../src/data-flow/index.js';
@@ -113,7 +113,7 @@ describe('a decision table', () => {
   propertyTest(
     'has exactly the overlapping and the covered rules that evaluating its cells shows',
     { quick: 30, full: 300 },
-    (numRuns) => {
+    async (numRuns) => {
       const values = ['null', '"x"', '0', '1', '1.5', '2', '2.5', '3', '4'].map((json) => fromJson(json));
       const cells = '-;null;not(null);1;1, 3;< 2;<= 2;> 1;>= 3;[1..2);(1..3];not(2);not(< 2)'.split(';');
       const matched = new Map(
@@ -128,7 +128,7 @@ describe('a decision table', () => {
         }),
       );
       const cell = fc.constantFrom(...cells);
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(fc.tuple(cell, cell), { maxLength: 7 }), (rules) => {
           const inputs = rules.map(([a, b]) =>
             matched.get(a).flatMap((x) => matched.get(b).map((y) => `${x} ${y}`)),

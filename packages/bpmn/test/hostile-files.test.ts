@@ -8,7 +8,7 @@ describe('hostile files are refused, never resolved', () => {
       i === 0 ? '<!ENTITY l0 "lol">' : `<!ENTITY l${i} "${`&l${i - 1};`.repeat(10)}">`,
     );
     const file = `<!DOCTYPE definitions [${entities.join('')}]>${processFile('').replace(/^.*\n/, '')}`;
-    expect(blockOf(file)).toMatch(/DOCTYPE is disallowed/);
+    expect(blockOf(file)).toMatch(/A DOCTYPE is not allowed/);
   });
 
   it('deep nesting', () => {

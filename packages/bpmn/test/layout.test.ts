@@ -2,7 +2,7 @@
 import assert from 'node:assert';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { descendantsOf, parseXml, validate } from '@grevy/xml';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { completeDiagram } from '../src/layout/complete-diagram.js';
 import { boxAt, centreOf, contains, endOf, overlaps, padded, segmentsOf } from '../src/layout/geometry.js';
@@ -179,7 +179,7 @@ describe.each([
     expect(changes.adjusted).not.toContain(source);
   });
 
-  it('has no label over a shape after any insertions', { tags: 'long' }, () => {
+  it('has no label over a shape after any insertions', { tags: 'long' }, async () => {
     const names = fc.array(
       fc.constantFrom(
         'ok',
@@ -196,7 +196,7 @@ describe.each([
       '@: task\n @b: boundaryEvent attachedTo=@ signal=s',
       '@: subProcess {\n @s: startEvent\n }',
     );
-    fc.assert(
+    await fc.assert(
       fc.property(names, fc.array(fc.tuple(fc.nat(), elements), { maxLength: 3 }), (texts, insertions) => {
         const named = (model: string) =>
           xmlOf(model, lanes).replace(

@@ -7,12 +7,6 @@ export interface BrokerLogger {
   error(fields: object, message: string): void;
 }
 
-/**
- * The prefix of a log line that contains the only copy of a record that an exporter's target has refused. Rate limits must not
- * drop such a line.
- */
-export const REFUSED_RECORD_PREFIX = 'Refused record: ';
-
 /** Prepares the fields of a log line for another thread or process. An error loses its class on the way, so its text is sent. */
 export function cloneable(fields: object): object {
   return Object.fromEntries(

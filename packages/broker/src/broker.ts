@@ -177,6 +177,10 @@ export class Broker {
     return this.#progress?.stalls ?? [];
   }
 
+  get exporterIds(): readonly string[] {
+    return this.options.exporters.map(({ id }) => id);
+  }
+
   /** Free bytes of the disk with the data, as of the last check; undefined if the disk is not monitored. */
   get freeDiskBytes(): number | undefined {
     return this.#diskSpace?.freeBytes;

@@ -6,9 +6,11 @@ export {
   FilePositionStore,
   MemoryPositionStore,
   positionsOf,
+  positionStoreIn,
   positionsText,
   type PositionStore,
 } from './exporting/position-store.js';
+export { inheritedPositions, initialPositions } from './exporting/missing-exporters.js';
 export { RefusedBacklog, type RefusedClaim, type RefusedLines } from './exporting/refused-backlog.js';
 export { followedRecords } from './exporting/followed-records.js';
 export { ExporterLoadError } from './exporting/load-exporter.js';

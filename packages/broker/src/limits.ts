@@ -307,9 +307,6 @@ export const CATCH_UP_SILENCE_MS = 2_000;
 /** Period of the check for distributed commands that were not acknowledged (spec 12 §12.12.2). */
 export const DISTRIBUTION_CHECK_MS = 10_000;
 
-/** How often a partition polls the cluster's feature level while one of its commands needs a higher level. */
-export const FEATURE_LEVEL_CHECK_MS = 1_000;
-
 /** Period of the check for timed-out jobs (spec 13 §7). */
 export const JOB_TIMEOUT_CHECK_MS = 1_000;
 
@@ -510,6 +507,8 @@ export const TRANSFER_LOG_PERIOD_MS = 10_000;
 
 /** A log commit or a disk sync that takes longer than this counts as overdue. */
 export const OVERDUE_WRITE_MS = 3000;
+/** A checkpoint that has waited this long for one write is overdue. The commit of a large checkpoint can take seconds. */
+export const OVERDUE_CHECKPOINT_WRITE_MS = 10_000;
 
 /** A broker syncs a small file with this period. The fastest sync within the window is the latency of its disk. */
 export const SYNC_PROBE_PERIOD_MS = 2000;
@@ -527,3 +526,15 @@ export const SLOW_SYNC_WARNING_PERIOD_MS = 60_000;
 
 /** The pause of a job queue after its command has failed. */
 export const JOB_QUEUE_RETRY_MS = 1_000;
+
+/**
+ * The bytes that the log spends on one command's responses that equal none of its records, such as the result of an instance. A
+ * larger response is not recovered after a failover. The limit fits into the margin that a replicated log leaves beside a batch.
+ */
+export const MAX_LOGGED_RESPONSE_BYTES = 512 * 1024;
+
+/** How many of the newest records a leader searches for the outcome of a request. A saturated partition writes them in about 30 s. */
+export const MAX_INQUIRED_RECORDS = 2_000_000;
+
+/** The most jobs of streams that a leader names to a gateway after a failover, newest first. Older lost ones wait for their timeout. */
+export const MAX_INQUIRED_PUSHES = 20_000;

@@ -58,6 +58,7 @@ export class OpenJobStreams implements JobStreamRegistry {
       withLease,
       fetchesBusinessIds: spec.fetchesBusinessIds,
       isPollSubscription: spec.isPollSubscription,
+      gatewayId: spec.gatewayId,
       streamId,
       push,
     };

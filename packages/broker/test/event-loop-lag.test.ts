@@ -1,5 +1,5 @@
 // The lag of the event loop keeps the names of its metrics.
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { expect, test } from 'vitest';
 import { measureEventLoopLag } from '../src/metrics/event-loop-lag.js';
 import { processMetrics } from '../src/metrics/process-metrics.js';

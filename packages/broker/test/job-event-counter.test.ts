@@ -1,5 +1,5 @@
 // The series of job types are limited, and no event is lost to the limit.
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { expect, it } from 'vitest';
 import { MAX_COUNTED_JOB_TYPES, MIN_COUNTED_JOB_TYPES } from '../src/limits.js';
 import { JobEventCounter } from '../src/metrics/job-event-counter.js';

@@ -344,8 +344,8 @@ function addGatewayCommands(program: Command): void {
       await command.assignBusinessId(key, id, gatewayOf(self), options);
     });
   addGatewayFlags(businessId);
-  for (const command of [status, deploy, create, cancel]) addServerFlags(command);
   for (const command of [status, deploy, create, cancel]) {
+    addServerFlags(command);
     // `create` and `create instance` both have a flag `--version`, so options after the subcommand must belong to the subcommand.
     command.enablePositionalOptions();
   }

@@ -12,9 +12,6 @@ export const STATUS_TRANSFERS_TIMEOUT_MS = 4_000;
 /** How long a command that got no response waits for the topology, which may explain why. */
 export const OUTAGE_DIAGNOSIS_TIMEOUT_MS = 3_000;
 
-/** The maximum nesting depth of objects and arrays when a JSON text is scanned for its syntax error. */
-export const MAX_JSON_DEPTH = 1_000;
-
 /** Longest line of a `--jsonl` input, in bytes. */
 export const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
 
@@ -26,6 +23,8 @@ export const MAX_HANDLER_OUTPUT_BYTES = 4 * 1024 * 1024;
 
 /** How long a stop may take after the first Ctrl-C before the process ends anyway, in ms. */
 export const MAX_STOP_MS = 60_000;
+/** A process that has not ended this long after a forced exit is killed. */
+export const MAX_EXIT_MS = 3_000;
 
 /**
  * npm and npx forward signals, so one signal can arrive twice. Under them, a second signal within this many ms counts as a
@@ -160,6 +159,28 @@ export const MAX_LISTED_SUBJECTS = 10;
 /** The maximum number of orders that `grevy demo` places, so that a forgotten demo does not fill the memory. */
 export const MAX_DEMO_ORDERS = 1_000;
 
+/** The limits and intervals of `grevy demo --cluster`. */
+export const CLUSTER_DEMO = {
+  /** The demo stops placing orders after this many, half an hour's worth, so that a forgotten demo does not fill the disk. */
+  maxOrders: 7_200,
+  orderIntervalMs: 250,
+  /** The demo is ready when this many orders have completed, two on each partition. */
+  warmUpOrders: 6,
+  /** The timeout of the demo's jobs. It is short, so that a job that a failover had stranded would soon show in the figures. */
+  jobTimeoutMs: 20_000,
+  startTimeoutMs: 120_000,
+  pollMs: 250,
+  /** How often the figures are printed if there is no terminal to redraw them on. */
+  reportIntervalMs: 2_000,
+  /** How long a killed server stays down if there is no terminal on which a key brings it back. */
+  restartPauseMs: 5_000,
+  /** How many of the last lines of its log are shown if a server does not start. */
+  shownLogLines: 10,
+} as const;
+
+/** The largest archive of `nats-server`, packed or unpacked, and how long its download may stall. */
+export const NATS_DOWNLOAD = { maxBytes: 256 * 1024 * 1024, silenceTimeoutMs: 30_000 } as const;
+
 /** How long `grevy demo` waits for a search to show an incident of its history, in ms. */
 export const DEMO_SEARCH_TIMEOUT_MS = 30_000;
 
@@ -188,3 +209,6 @@ export const REST_PROBE_TIMEOUT_MS = 2_000;
 
 /** One search for a variable covers this many instances. */
 export const INSTANCES_PER_VARIABLE_SEARCH = 500;
+
+/** The note on a new field or variable lists this many of the existing names beside it. */
+export const MAX_NAMES_BESIDE_NEW = 20;

@@ -74,6 +74,8 @@ it.each([
   ['deplyo', /Did you mean (\w+)/, '$1 --help', 'Usage'],
   ['zzzzzz', /"grevy (\S+)" lists/, '$1', 'job-policy'],
 ])('follows the advice of "%s"', async (wrong, advice, followed, result) => {
+  if (followed.startsWith('role add'))
+    await scene.run(['user', 'create', 'ann'], { input: 'a long password' });
   const failure = await grevy(wrong);
   expect(failure).toMatchObject({
     stderr: expect.stringMatching(advice),

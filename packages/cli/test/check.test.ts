@@ -313,7 +313,7 @@ describe('grevy check', () => {
     ['a.bpmn', bpmn('p', [START, '<task/>']), { line: 4, message: /Element id must be present/ }],
     ['a.bpmn', dmn('discount', '1'), { line: 1, message: /This is no BPMN file/ }],
     ['a.rpa', '{}', { message: /id to be present/ }],
-    ['a.bpmn', '', { line: 1, message: /The file is empty/ }],
+    ['a.bpmn', '', { line: 1, message: /must contain a root element/ }],
     ['a.bpmn', Buffer.from(bpmn('ä', []), 'latin1'), { line: 2, message: /not saved as UTF-8/ }],
   ])('names the cause for which %s is rejected (%#)', async (name, content, { message, ...place }) => {
     expect(await findings({ [name]: content })).toMatchObject([

@@ -35,7 +35,12 @@ it.each([
   ['DEADLINE_EXCEEDED', 'No result', 'timed out: No result', 'desc = No result'],
   ['INTERNAL', 'Deadline exceeded', '(INTERNAL)', 'desc = Deadline exceeded'],
   ['UNAUTHENTICATED', 'No token \n', 'Authentication failed: No token\n', 'code = Unauthenticated'],
-  ['UNAVAILABLE', 'Expected to execute command on partition 9', 'Check the key', 'desc = Expected to'],
+  [
+    'UNAVAILABLE',
+    'Expected to execute command on partition 9, but either it does not exist, or the gateway is not yet aware of it',
+    'Check the key',
+    'desc = Expected to',
+  ],
   ['UNAVAILABLE', 'wrong version number', 'does not use TLS', 'does not look like a TLS handshake'],
   [
     'UNAVAILABLE',

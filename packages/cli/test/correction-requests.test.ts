@@ -1,4 +1,4 @@
-// The requests that a correction sends, and how it copes with the gateways of older releases.
+// The requests that a correction sends.
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import { Correction } from '../src/commands/incidents/correction.js';
@@ -22,7 +22,7 @@ async function correctionWith(options, respond = without()) {
   const requests = [];
   async function sendText(_method, path, text) {
     requests.push([path.replace('/grevy/incidents/', ''), JSON.parse(text)]);
-    return respond(path, JSON.parse(text));
+    return (await respond(path, JSON.parse(text))) ?? { changes: [], kept: [] };
   }
   const correction = await Correction.of(options, { sendText });
   async function apply(incidents = TWO.slice(0, 1)) {
@@ -42,7 +42,6 @@ it.each([
 
 it.each([
   [{ refresh: ['a'] }, { refresh: ['a'], reportResult: true }],
-  [{ variables: '{"a":"(hidden)"}' }, { variables: { a: '(hidden)' }, refresh: [], reportResult: true }],
   [
     { ...VARIABLES, variableScope: 'pay' },
     { variables: { a: 1 }, scopeId: 'pay', reportResult: true },
@@ -52,12 +51,14 @@ it.each([
     { localVariables: [{ scopeKey: '7', variables: { a: 1 } }] },
   ],
   [
-    { ...VARIABLES, force: true, refreshCopies: true },
-    { variables: { a: 1 }, force: true, refreshCopies: true, reportResult: true },
+    { ...VARIABLES, force: true, refreshCopies: false },
+    { variables: { a: 1 }, force: true, refreshCopies: false, reportResult: true },
   ],
 ])('sends for %j only %j', async (options, body) => {
   const { apply } = await correctionWith(options);
-  expect(await apply()).toEqual([[options.dryRun ? '1/correction/dry-run' : '1/correction', body]]);
+  expect(await apply()).toEqual([
+    [options.dryRun ? '1/correction/dry-run' : '1/correction', { refreshCopies: true, ...body }],
+  ]);
 });
 
 it('sends as many incidents of a call hierarchy together as a request may have', async () => {
@@ -79,33 +80,16 @@ it('removes no item if the incidents of a case need two requests', async () => {
   );
 });
 
-it('asks an older gateway for no report', async () => {
-  const { apply } = await correctionWith(VARIABLES, without('reportResult'));
-  expect((await apply(TWO)).map(([path, body]) => `${path} ${Object.keys(body)}`)).toEqual([
-    '1/correction variables,otherIncidentKeys,reportResult',
-    '1/correction variables,otherIncidentKeys',
-  ]);
+it('fails on a gateway that does not know a property, and sends nothing else', async () => {
+  const respond = vi.fn(without('reportResult'));
+  await expect((await correctionWith(VARIABLES, respond)).apply()).rejects.toThrow('is unknown');
+  expect(respond).toHaveBeenCalledTimes(1);
 });
 
 it('only asks for warnings without a correction, and does without them', async () => {
   const { apply, correction } = await correctionWith({}, without('otherIncidentKeys'));
   expect(await apply(TWO)).toEqual([['1/correction/dry-run', { otherIncidentKeys: ['2'] }]]);
   expect(correction.report()).toEqual({ warnings: [], lines: [], fields: {} });
-});
-
-it.each([
-  [{ refresh: ['a'] }, 'refresh', 'needs a newer version'],
-  [{ ...VARIABLES, force: true }, 'force', 'must run Grevy 1.6 for --force'],
-])('names the release that %j needs', async (options, property, message) => {
-  await expect((await correctionWith(options, without(property))).apply()).rejects.toThrow(message);
-});
-
-it('says that a gateway without the route has not checked a dry run', async () => {
-  const { apply, correction } = await correctionWith({ ...VARIABLES, dryRun: true }, (path) => {
-    throw new RestFailure(`No endpoint POST ${path}.`, 404);
-  });
-  await apply();
-  expect(correction.report().lines).toEqual([expect.stringContaining('does not check a correction')]);
 });
 
 it.each([

@@ -1,11 +1,13 @@
 // What a worker gets after `grevy retry` with a correction and after `grevy set-variables`, on a server that masks variables.
 import { GrevyClient } from '@grevy/client';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { grevyArgumentsWith } from '@grevy/test-support/repository/pages';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { RestClient } from '../src/rest/rest-client.js';
+import { onTerminal } from './mock-process.js';
 
 let server;
 beforeAll(async () => {
@@ -216,38 +218,33 @@ it('lets the client preview and apply edits, with every digit', async () => {
     isChanged: true,
   });
   expect(await client.correctIncident(request)).toEqual(preview);
-  const { kept } = await client.editVariables({
-    elementInstanceKey: key,
-    edits: [{ path: 'payee.no', unset: true }],
-  });
-  expect(kept).toMatchObject([{ kind: 'COPY', name: 'no' }]);
+  const removal = { elementInstanceKey: key, edits: [{ path: 'payee.no', unset: true }], dryRun: true };
+  expect((await client.editVariables(removal)).kept).toEqual([]);
+  expect((await client.editVariables({ ...removal, refreshCopies: false })).kept).toMatchObject([
+    { kind: 'COPY', name: 'no' },
+  ]);
 });
 
 describe.each(['set-variables', 'set variables'])('grevy %s', (command) => {
   const id = command.replace(/\W/, '_');
 
-  it(
-    'names the copies that keep the old value, and refreshes them on request',
-    { tags: 'long' },
-    async () => {
-      const key = await failed(id, 'in.account="=payee.no"', { payee: { no: 'wrong' } });
-      const kept = "'step' keeps the old value in its copy 'account'";
-      expect((await grevy(`${command} ${key} --set payee.no=right --dry-run`)).stdout).toContain(kept);
-      expect((await grevy(`${command} ${key} --set payee.no=right --refresh-copies`)).stdout).toBe(
-        `Updated 1 process instance with 'payee.no'.\nReplaced payee.no in ${id} with a string.\nRefreshed account in step.\n`,
-      );
-      const { stdout, stderr } = await grevy(`${command} ${key} --variables {"payee":{"no":"later"}}`);
-      expect(stdout + stderr).toContain(kept);
-      await grevy(`retry ${key}`);
-      expect(await failJobs(id)).toMatchObject([{ account: 'right', payee: { no: 'later' } }]);
-
-      expect(stdout + stderr).toContain('set the old value again');
-      await grevy(`${command} ${key} --set payee.no=right`);
-      expect((await grevy(`${command} ${key} --set payee.no=later --refresh-copies`)).stdout).toContain(
-        'Refreshed account',
-      );
-    },
-  );
+  it('refreshes the copies unless it is told not to, and then names them', { tags: 'long' }, async () => {
+    const key = await failed(id, 'in.account="=payee.no"', { payee: { no: 'wrong' } });
+    const kept = "'step' keeps the old value in its copy 'account'";
+    expect(
+      (await grevy(`${command} ${key} --set payee.no=right --no-refresh-copies --dry-run`)).stdout,
+    ).toContain(kept);
+    expect((await grevy(`${command} ${key} --set payee.no=right`)).stdout).toBe(
+      `Updated 1 process instance with 'payee.no'.\nReplaced payee.no in ${id} with a string.\nRefreshed account in step.\n`,
+    );
+    // The plain command line of zbctl stays Zeebe's call, which refreshes nothing.
+    const optOut = command === 'set-variables' ? ' --no-refresh-copies' : '';
+    const { stdout, stderr } = await grevy(`${command} ${key} --variables {"payee":{"no":"later"}}${optOut}`);
+    expect(stdout + stderr).toContain(kept);
+    await grevy(`retry ${key}`);
+    expect(await failJobs(id)).toMatchObject([{ account: 'right', payee: { no: 'later' } }]);
+    expect(stdout + stderr).not.toContain('again');
+  });
 
   it('lets the engine skip what exists, also in the scope of an element', async () => {
     const key = await failed(`${id}_missing`, '', { gross: 119 });
@@ -284,6 +281,38 @@ it('says that a masked value cannot be compared, whatever is expected', { tags: 
   expect(await stderrOf('--set payee.iban=DE03 --expect payee.iban=DE99')).toBe(right);
 });
 
+it('names the items of nested subprocesses with as many searches for one incident as for all', async () => {
+  await deployed(
+    server,
+    modelToXml(`process parcels
+      start: startEvent
+      parcel: subProcess loop.inputCollection="=[1,2,3,4,5,6]" {
+        parcelStart: startEvent
+        inner: subProcess {
+          innerStart: startEvent
+          step: serviceTask type=parcels
+          f3: innerStart -> step
+        }
+        f2: parcelStart -> inner
+      }
+      f1: start -> parcel`),
+  );
+  await post('/process-instances', { processDefinitionId: 'parcels' });
+  await failJobs('parcels');
+  const send = vi.spyOn(RestClient.prototype, 'send');
+  onTestFinished(() => send.mockRestore());
+  const listed = async (limit: number) => {
+    send.mockClear();
+    const { stdout } = await grevy(`incidents process:parcels --limit ${limit}`);
+    return { items: stdout.match(/(?<= step +)\d+/g)?.sort(), searches: send.mock.calls.length };
+  };
+
+  const [one, all] = [await listed(1), await listed(6)];
+
+  expect(one.searches).toBeGreaterThan(0);
+  expect(all).toEqual({ items: ['1', '2', '3', '4', '5', '6'], searches: one.searches });
+});
+
 describe('a loop over travellers', () => {
   const LOOP = 'loop.inputCollection="=travellers" loop.inputElement=traveller loop.sequential=true';
   const travellers = ['Ann', 'Bo', 'Cy'].map((name) => ({ name, iban: `DE-of-${name}`, country: 'XX' }));
@@ -300,6 +329,7 @@ describe('a loop over travellers', () => {
   it('names the failed item, and protects the masked value of a finished one', async () => {
     const key = await failedAtSecond('visa');
     expect((await grevy('incidents process:visa')).stdout).toMatch(/ELEMENT +ITEM .*\n.* step +2 /);
+    expect((await grevy(`retry ${key} --dry-run`)).stdout).toMatch(/ELEMENT +ITEM .*\n.* step +2 /);
 
     const { stderr } = await grevy(`retry ${key} --set travellers[1].iban=DE02`);
     expect(stderr).toMatch(/same inputs again.* travellers\[1\].*masked value.*--force/);
@@ -318,11 +348,11 @@ describe('a loop over travellers', () => {
     ]);
   });
 
-  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy complete job'] as const;
+  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy end-job'] as const;
 
   async function skipFailedJob(type: string) {
-    const [, jobKey] = /"jobKey": ?"(\d+)"/.exec((await grevy(`incidents process:${type} --json`)).stdout);
-    for (const words of grevyArgumentsWith(...SKIP_RECIPE, { TYPE: type, JOB_KEY: jobKey }))
+    const [, key] = /"incidentKey": ?"(\d+)"/.exec((await grevy(`incidents process:${type} --json`)).stdout);
+    for (const words of grevyArgumentsWith(...SKIP_RECIPE, { KEY: key }))
       expect(await grevy(words.join(' '))).toMatchObject({ exitCode: 0 });
   }
 
@@ -336,26 +366,11 @@ describe('a loop over travellers', () => {
     expect(await failJobs('cruise')).toMatchObject([{ traveller: { name: 'Cy' } }]);
   });
 
-  it('says how to skip the job of a row that was removed by force', { tags: 'long' }, async () => {
-    const key = await failedAtSecond('ferry');
-    const { stdout } = await grevy(`retry ${key} --unset travellers[2] --force`);
-    expect(stdout).toMatch(/will skip travellers\[3\][^]*grevy complete job/);
-    expect(stdout).not.toContain('--refresh');
-    expect(await failJobs('ferry')).toMatchObject([{ traveller: { name: 'Bo' } }]);
-    expect((await grevy(`retry ${key} --dry-run`)).stdout).not.toContain('--refresh');
-
-    await skipFailedJob('ferry');
-
-    await expect
-      .poll(async () => (await send(server, 'GET', `/process-instances/${key}`)).body.state)
-      .toBe('COMPLETED');
-  });
-
   it('is not made to skip a row without force', { tags: 'long' }, async () => {
     const key = await failedAtSecond('tour');
     const removal = `set-variables ${key} --unset travellers[1] --expect travellers[1].name=Ann`;
-    expect((await grevy(removal)).stderr).toMatch(/would skip travellers\[3\].*--force/);
-    expect((await grevy(`${removal} --force`)).stdout).toMatch(/^The loop 'step' will skip travellers\[3\]/);
+    expect((await grevy(removal)).stderr).toMatch(/'travellers' must keep its length.*--force/);
+    expect((await grevy(`${removal} --force`)).stdout).toMatch(/^The loop 'step' is not adjusted/);
     expect((await grevy(`${removal} --force`)).stderr).toContain('no longer has the expected value');
   });
 });
@@ -369,7 +384,9 @@ it('says that a correction without an incident changes no variable', async () =>
       stdout: 'Resolved 0 incidents.\n',
       stderr: expect.stringMatching(/^No variable was changed.*grevy set-variables/),
     });
-  expect((await grevy(`retry ${key}`)).stderr).toBe('');
+  expect((await grevy(`retry ${key}`)).stderr).toBe(
+    'No open incident was found among those that you may see.\n',
+  );
 });
 
 it('does not write an expected value', async () => {
@@ -381,12 +398,8 @@ it('does not write an expected value', async () => {
 
 it('names an old copy in a retry without a correction, and in its preview', async () => {
   const key = await failed('old', 'in.to="=city"', { city: 'Ulm' });
-  await grevy(`set-variables ${key} --set city=Rome`);
-  for (const line of [
-    `set-variables ${key} --set city=Rome --refresh-copies`,
-    `retry ${key} --dry-run`,
-    `retry ${key}`,
-  ])
+  await grevy(`set-variables ${key} --set city=Rome --no-refresh-copies`);
+  for (const line of [`set-variables ${key} --set city=Rome`, `retry ${key} --dry-run`, `retry ${key}`])
     expect((await grevy(line)).stdout).toMatch(/^'step' keeps the old value in its copy 'to'/);
 });
 
@@ -397,9 +410,76 @@ it('removes one row if a search finds a caller and its called instance', async (
   await post('/process-instances', { processDefinitionId: 'outer', variables: { rows: [1, 2, 3] } });
   await failJobs('inner');
 
-  const { stdout } = await grevy('set-variables process:outer,inner --unset rows[1] --refresh-copies --yes');
+  const { stdout } = await grevy('set-variables process:outer,inner --unset rows[1] --yes');
 
   expect(stdout).toContain('Updated 2 process instances');
   const { items } = await post('/variables/search', { filter: { name: 'rows' } });
   expect(items.map(({ value }) => value)).toEqual(['[2,3]', '[2,3]']);
+});
+
+describe('a name that is new', () => {
+  const address = { city: 'Ulm', country: 'XX' };
+  const NOTE = "'address.contry' is new, beside city, country.\n";
+
+  it.each(['retry', 'set-variables'])('needs a confirmation of %s on a terminal', async (command) => {
+    const id = `misspelt_${command[0]}`;
+    const key = await failed(id, 'in.to="=address"', { address });
+    expect((await grevy(`${command} ${key} --set address.contry=DE --dry-run`)).stderr).toBe(NOTE);
+    const questions = onTerminal({ answer: 'n' });
+
+    const declined = await grevy(`${command} ${key} --set address.contry:="DE"`);
+
+    expect(declined).toMatchObject({ exitCode: 1, stderr: expect.stringContaining(NOTE) });
+    expect(await grevy(`retry ${key} --set address.country=DE`)).toMatchObject({ exitCode: 0 });
+    expect(questions).toHaveLength(1);
+    expect((await failJobs(id))[0].to).toEqual({ city: 'Ulm', country: 'DE' });
+  });
+
+  it('is added by a script, which is told of it', async () => {
+    const key = await failed('added', '', { address, empty: {}, note: null });
+
+    const { exitCode, stderr } = await grevy(
+      `retry ${key} --set address.zip=1 --set totl=2 --set empty.a=3 --set note=4 --json`,
+    );
+
+    expect([exitCode, stderr]).toEqual([
+      0,
+      "'address.zip' is new, beside city, country.\n" + "'totl' is new, beside address, empty, note.\n",
+    ]);
+    expect(await failJobs('added')).toMatchObject([{ address: { zip: 1 }, totl: 2, empty: { a: 3 } }]);
+  });
+});
+
+it('edits the called instance that is named, and says where its caller has the variable', async () => {
+  const model = `process payroll\n start: startEvent\n f: start -> call
+    call: callActivity calls=salary loop.inputCollection="=[1,2]" loop.inputElement=n
+    process salary\n begin: startEvent\n step: serviceTask type=salary in.day="=payday"\n g: begin -> step`;
+  await deployed(server, modelToXml(model));
+  const started = await post('/process-instances', {
+    processDefinitionId: 'payroll',
+    variables: { payday: 1 },
+  });
+  await failJobs('salary');
+  const { items } = await post('/process-instances/search', { filter: { processDefinitionId: 'salary' } });
+  const days = async () => {
+    await grevy(`retry ${started.processInstanceKey}`);
+    return (await failJobs('salary')).map(({ day }) => day).sort();
+  };
+
+  const { stdout } = await grevy(`set-variables ${items[0].processInstanceKey} --set payday=15`);
+  expect(await days()).toEqual([1, 15]);
+
+  const [, advised] = /"grevy (set-variables \d+)"/.exec(stdout);
+  expect(await grevy(`${advised} --set payday=15`)).toMatchObject({ exitCode: 0 });
+  expect(await days()).toEqual([15, 15]);
+});
+
+it('says how to find the job if end-job gets the key of an instance', async () => {
+  const key = await failed('skipped', '', {});
+
+  const { exitCode, stderr } = await grevy(`end-job ${key}`);
+
+  const [, advised] = /"grevy (jobs .*?)"/.exec(stderr);
+  const [jobKey] = /\d{16}/.exec((await grevy(advised)).stdout);
+  expect([exitCode, (await grevy(`end-job ${jobKey}`)).exitCode]).toEqual([1, 0]);
 });

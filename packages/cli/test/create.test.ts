@@ -37,7 +37,7 @@ it.each([
     { processInstanceKey: '1', businessId: 'A1' },
     'Process instance 1 has the business id A1',
   ],
-  ['status', 'topology', undefined, containing('Grevy 1.7.0 at 127.0.0.1:')],
+  ['status', 'topology', undefined, containing('Grevy 2.0.0 at 127.0.0.1:')],
 ])('grevy %s calls %s', async (line, method, request, text) => {
   const instance = { processInstanceKey: '1', bpmnProcessId: 'order', version: 2, variables: '{"a":1}' };
   const {
@@ -45,7 +45,7 @@ it.each([
   } = stub(GrevyClient.prototype, method, async () => ({
     ...instance,
     brokers: [{ nodeId: 0, host: 'node', port: 1, version: '8.3.13', partitions: [] }],
-    grevyVersion: '1.7.0',
+    grevyVersion: '2.0.0',
   }));
   const { output } = await grevy(`${line} --request-timeout 1m`);
   expect([calls.map(([sent]) => sent), output.at(-1)]).toEqual([[request], text]);
@@ -110,3 +110,11 @@ it.each([
     expect(reportOf(new GatewayError(call, code, 'Lost', [], isUnsent)).message).toContain(advice);
   },
 );
+
+it.each([
+  ['The gateway is shutting down. Please try again later.', false],
+  ['Expected to reach the upstream, but the connection was reset', true],
+])('warns of a lost start only if the gateway has not turned it away: %s', (description, isLost) => {
+  const { message } = reportOf(new GatewayError('CreateProcessInstance', 'UNAVAILABLE', description));
+  expect(message.includes('may have been started')).toBe(isLost);
+});

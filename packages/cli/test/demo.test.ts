@@ -10,6 +10,7 @@ import { mockTerminal, signals, stub } from './mock-process.js';
 import { expectTranscript, record, recordFailure } from './transcript.js';
 
 vi.mock('@grevy/client', () => ({ GrevyClient: vi.fn(), RestTransport: vi.fn(), inProcess: vi.fn() }));
+vi.mock('node:child_process', () => ({ spawn: vi.fn() }));
 vi.mock('@grevy/server', () => ({ startServer: vi.fn(), serverLog: () => ({ logger: vi.fn() }) }));
 
 const HOUR_MS = 3_600_000;

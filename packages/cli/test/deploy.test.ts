@@ -63,7 +63,7 @@ it('deploys for the tenant that is named, and never for an empty one', { tags: '
 
 it.each([
   [rejected(403), 'No (CODE)', 'not checked'],
-  [rejected(404), 'Grevy 1.3', ''],
+  [rejected(404), 'could not be checked', ''],
   [
     { items: [{ processDefinitionKey: '5', instances: 2, deployedWith: [] }] },
     'This version was not checked',

@@ -19,6 +19,8 @@ import { MAX_STOP_MS } from '../src/limits.js';
 import { inFolderWith, mockTerminal, signals, stub } from './mock-process.js';
 import { expectTranscript, record } from './transcript.js';
 
+vi.mock('../src/terminal/force-exit.js', () => ({ forceExit: () => process.exit(1) }));
+
 const MODEL = modelToXml('process order\n start: startEvent\n end: endEvent\n f: start -> end');
 const ADDRESSES = `Gateway (gRPC): 127.0.0.1:5
   Monitor: http://localhost:6/operate
@@ -74,7 +76,7 @@ tableTest([
   [
     'a.yaml',
     [],
-    { config: 'a.yaml' },
+    { config: ['a.yaml'] },
     `Restarting the server…\n> stop application\n> stop server\n${ADDRESSES}\n${UNCHANGED}\n> run …`,
   ],
 ])('applies a saved %s once (command %j, options %j)', async (file, command, options, expected) => {

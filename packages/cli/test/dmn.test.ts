@@ -82,7 +82,12 @@ describe('grevy dmn', () => {
   it.each([
     ['no file', [], 2, /^grevy: Name a DMN file/],
     ['a file that is not there', ['none.dmn'], 1, /^grevy: none\.dmn cannot be read/],
-    ['a file that is no DMN', [fileURLToPath(import.meta.url)], 1, /is not valid DMN: .* \(line 1: .+\)\n$/],
+    [
+      'a file that is no DMN',
+      [fileURLToPath(import.meta.url)],
+      1,
+      /is not valid DMN: .* \(line \d+: .+\)\n$/,
+    ],
     [
       'an unknown decision',
       [TABLE, '--decision', 'nope'],

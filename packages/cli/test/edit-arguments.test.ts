@@ -105,29 +105,11 @@ describe('at a server of 1.5', () => {
   };
 
   it.each([
-    ['retry --set a=1', '--set'],
-    ['retry --unset a --dry-run', '--unset'],
-    ['retry --variables {"a":1} --force', '--force'],
-    ['set-variables --set a=1', '--set'],
-    ['set-variables --variables {"a":1} --if-missing', '--if-missing'],
-    ['set-variables --variables {"a":1} --refresh-copies', '--refresh-copies'],
-  ])('grevy %s changes nothing', async (line, flag) => {
-    expect(await run(line)).toMatchObject({
-      exitCode: 1,
-      writes: [],
-      stderr: expect.stringContaining(`must run Grevy 1.6 for ${flag}.`),
-    });
-  });
-
-  it.each([
-    ['retry --variables {"a":1} --dry-run', [], 'does not check'],
-    ['set-variables --variables {"a":1} --dry-run', [], 'cannot say'],
-    [
-      'set-variables --variables {"a":1}',
-      [['PUT /element-instances/1/variables', { variables: { a: 1 } }]],
-      'cannot say',
-    ],
-  ])('grevy %s works as before, and says what it cannot report', async (line, writes, note) => {
-    expect(await run(line)).toMatchObject({ exitCode: 0, writes, stdout: expect.stringContaining(note) });
+    'retry --set a=1',
+    'retry --variables {"a":1} --dry-run',
+    'set-variables --set a=1',
+    'set-variables --variables {"a":1}',
+  ])('grevy %s fails, and falls back to no other write', async (line) => {
+    expect(await run(line)).toMatchObject({ exitCode: 1, writes: [] });
   });
 });

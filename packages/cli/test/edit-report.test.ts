@@ -13,8 +13,9 @@ const change = (fields = {}) => ({
   ...fields,
 });
 const step = (fields = {}) => ({ elementId: 'pay', elementInstanceKey: '7', inputs: [], ...fields });
+const NOTHING = { changes: [], kept: [], hasMoreKept: false };
 const linesOf = (result, isDryRun = true) =>
-  reportOf([{ changes: [], ...result }], [{ path: 'a.b', value: '5' }], isDryRun).lines;
+  reportOf([{ ...NOTHING, ...result }], [{ path: 'a.b', value: '5' }], isDryRun).lines;
 
 it.each([
   [{ path: 'a.b' }, false, 'Replaced a.b in p with a number.'],
@@ -32,10 +33,12 @@ it.each([
 
 it('adds up the changes that differ only in their instances', () => {
   const results = [change({ scopeKey: '1' }), change({ name: 'b' }), change({ scopeKey: '2', count: 2 })].map(
-    (each) => ({ changes: [each] }),
+    (each) => ({ ...NOTHING, changes: [each] }),
   );
   expect(reportOf(results, [], true).fields).toEqual({
     variables: [change({ scopeKey: '1', count: 3 }), change({ name: 'b' })],
+    kept: [],
+    hasMoreKept: false,
   });
   expect(reportOf([], [], true)).toEqual({ lines: [], fields: {} });
 });
@@ -71,7 +74,7 @@ it.each([
   [MAX_PREVIEWED_STEPS + 1, false, true],
 ])('says whether there is more than %i steps of one request (%#)', (count, hasMore, hasMoreSteps) => {
   const results = [
-    { changes: [] },
+    NOTHING,
     { changes: [], steps: Array(count).fill(step()), hasMoreSteps: hasMore, kept: [], hasMoreKept: hasMore },
   ];
   const steps = Array(MAX_PREVIEWED_STEPS).fill(step());

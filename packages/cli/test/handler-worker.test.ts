@@ -51,7 +51,7 @@ async function open({
   const reports = [];
   const handle = (report = (result) => reports.push(result)) =>
     JobWorker.mock.lastCall[1].handler(
-      { key: '3', variables: '{"a":1}' },
+      { key: '3', retries: 2, variables: '{"a":1}' },
       { complete: report, fail: report },
     );
   return { child, close, reports, handle };
@@ -96,13 +96,14 @@ it('kills a handler that writes too much', async () => {
 });
 
 it('runs the handler without a shell, for at most --max-jobs-handle jobs', async () => {
-  const { handle, close, child } = await open({ maxJobsHandle: 2 });
+  const { handle, close, child, reports } = await open({ maxJobsHandle: 2 });
   for (const isClosed of [false, true, true]) {
     await handle();
     expect(close.mock.calls.length > 0).toBe(isClosed);
   }
   expect(spawn.mock.lastCall).toMatchObject(['pay', ['-v'], { shell: false }]);
   expect(child.stdin.end.mock.calls).toEqual([['{"a":1}'], ['{"a":1}']]);
+  expect(reports).toMatchObject(['{}', '{}', { retries: 2 }]);
 });
 
 it('logs a completion that is rejected, and goes on', async () => {

@@ -54,6 +54,7 @@ beforeEach(() => {
 
 it.each([
   ['user create ann --name A', 'POST /users {"username":"ann","name":"A","email":"","password":" pä "}'],
+  ['tenant create a --same-tenant', 'POST /tenants {"tenantId":"a",…,"isSameTenant":true}'],
   ['user create ann --same-person', 'POST /users {"username":"ann",…,"isSamePerson":true}'],
   ['user create ann --first-admin', 'POST /setup/user {"username":"ann",…,"password":" pä "}'],
   ['user update ann --password', 'PUT /users/ann {"name":"","email":"","password":" pä "}'],
@@ -170,7 +171,11 @@ it('shows what a user may do, and through what', async () => {
 });
 
 it.each([
-  ['user show ann', { memberships: [], authorizations: [] }, 'Username: ann\nName: Ann\nNo permissions.'],
+  [
+    'user show ann',
+    { memberships: [], readyRoles: [], authorizations: [] },
+    'Username: ann\nName: Ann\nNo permissions.',
+  ],
   ['user show ann', 403, 'Username: ann\nName: Ann\n…shown to those who may read authorizations.'],
   ['user show ann', 500, 'exit 1 No (CODE)'],
   ['tenant show <default>', 500, 'Built in…\nNo members.'],

@@ -84,12 +84,13 @@ describe('grevy cancel', () => {
   });
 
   it.each([
-    [[], [], 'Cancelled 0 process instances.'],
-    [[INSTANCE], [INSTANCE], containing('Cancel 1 process instance?')],
-    [[INSTANCE], [], '! To select them, write find:order'],
-  ])('takes a word on its own only for the ID of a process (%#)', async (withValue, ofProcess, text) => {
+    [[], [INSTANCE], 'Cancelled 0 process instances.'],
+    [[INSTANCE], [], containing('Cancel 1 process instance?')],
+    [[], [], '! To search for it anyway, write find:order'],
+  ])('takes a word on its own only for the ID of a process (%#)', async (instances, definitions, text) => {
     const { output } = await grevy('cancel order', {
-      [SEARCH]: ({ filter }) => pageOf(filter.processDefinitionId === 'order' ? ofProcess : withValue),
+      [SEARCH]: ({ filter }) => pageOf(filter.processDefinitionId === 'order' ? instances : [INSTANCE]),
+      'POST /process-definitions/search': pageOf(definitions),
     });
     expect(output.at(-1)).toEqual(text);
   });
@@ -147,20 +148,22 @@ describe('grevy migrate', () => {
   const MIGRATION = 'POST /grevy/process-instances/1/migration';
   const DRY_RUN = 'POST /grevy/process-instances/migration-dry-run';
   const PLAN = { targetProcessDefinitionKey: '13', mappingInstructions: [] };
-  const OF_1_5 = { checked: 1, migratable: 1, rejections: [], partlyComparedInstances: 0 };
-  const COUNTS = { ...OF_1_5, instancesWithUncheckedTokens: 0 };
+  const COUNTS = { checked: 1, migratable: 1, rejections: [], fingerprints: [] };
   const checkedAs = (fingerprint: string) => ({
     ...COUNTS,
     fingerprints: [{ processInstanceKey: '1', fingerprint }],
   });
   const CHECKED = checkedAs('first');
   const GROUP = { count: 1, processInstanceKeys: ['1'] };
-  const change = (elementId: string, property?: string) => ({
+  const change = (elementId: string, property = 'JOB_TYPE', remedy = 'RECREATE_JOB') => ({
     ...GROUP,
     elementId,
     property,
     kept: 'a',
     target: 'b',
+    name: '',
+    remedy,
+    remedyElementId: elementId,
   });
   const migrate = (words: string, routes = {}) =>
     grevy(`migrate ${words}`, {
@@ -213,7 +216,7 @@ describe('grevy migrate', () => {
     ...['a', '=b', 'a=b=c'].map((mapping) => [`1 --map ${mapping}`, '--map takes two element ids', {}]),
     ['process:order', 'Confirm with --yes', {}],
     ['1 1', 'Confirm with --yes', {}],
-    ['1', 'finds no running process instance', { [SEARCH]: pageOf([]) }],
+    ['2251799813685251', 'finds no running process instance', { [SEARCH]: pageOf([]) }],
     ['1', 'one process of one tenant at a time', ofTwo('processDefinitionId')],
     ['1', 'one process of one tenant at a time', ofTwo('tenantId')],
     ['1', 'no version "latest"', { [DEFINITIONS]: pageOf([]) }],
@@ -223,18 +226,10 @@ describe('grevy migrate', () => {
     expect([result.stderr, bodiesOf(result, MIGRATION)]).toEqual([containing(text), []]);
   });
 
-  it.each([
-    ['Unknown field recreateJobElementIds', 0, [PLAN]],
-    ['No', 1, []],
-  ])('repeats a request only for an older server: %s', async (detail, exitCode, repeated) => {
-    const result = await migrate('1', { [MIGRATION]: inTurn(rejected(400, detail), {}) });
-    expect([result.exitCode, bodiesOf(result, MIGRATION).slice(1)]).toEqual([exitCode, repeated]);
-  });
-
   it('warns of a changed event before it asks, and reports it afterwards', { tags: 'long' }, async () => {
     const questions = onTerminal();
-    const changedEvents = [change('paid', 'CORRELATION_KEY')];
-    const routes = { [DRY_RUN]: { ...CHECKED, changedEvents }, [MIGRATION]: { changedEvents } };
+    const keptProperties = [change('paid', 'CORRELATION_KEY', 'RESTART')];
+    const routes = { [DRY_RUN]: { ...CHECKED, keptProperties }, [MIGRATION]: { keptProperties } };
     const warning = [
       'Some elements have started',
       "1, such as 1: 'paid' keeps",
@@ -253,8 +248,7 @@ describe('grevy migrate', () => {
       selected: 1,
       changed: 1,
       failed: [],
-      changedEvents,
-      keptProperties: [{ ...changedEvents[0], name: '', remedy: 'RESTART', remedyElementId: 'paid' }],
+      keptProperties,
       conflicts: [
         { id: 'correlation-key:paid', message: containing("'paid' keeps"), count: 1, accepted: false },
       ],
@@ -276,8 +270,6 @@ describe('grevy migrate', () => {
   tableTest([
     ["'fee' is missing", LACKING],
     ['were not checked', { [DRY_RUN]: rejected(503, 'Busy') }],
-    ['were not compared', { [DRY_RUN]: { checked: 1, migratable: 1, rejections: [] } }],
-    ['[unchecked:tokens]', { [DRY_RUN]: OF_1_5 }],
   ])('migrates and prints "%s", or refuses with --strict', async (text, routes) => {
     for (const words of ['1', 'process:order --yes']) {
       const [plain, strict] = [await migrate(words, routes), await migrate(`${words} --strict`, routes)];
@@ -286,12 +278,7 @@ describe('grevy migrate', () => {
     }
   });
 
-  const KEPT_INPUT = {
-    ...change('pay', 'INPUT'),
-    name: 'fee',
-    remedy: 'RECREATE_JOB',
-    remedyElementId: 'pay',
-  };
+  const KEPT_INPUT = { ...change('pay', 'INPUT'), name: 'fee' };
   const NEW_INPUT = {
     [MIGRATION]: { keptProperties: [KEPT_INPUT] },
     [DRY_RUN]: ({ recreateJobElementIds }) => ({
@@ -338,14 +325,9 @@ describe('grevy migrate', () => {
       [DEFINITIONS]: pageOf([
         { processDefinitionKey: '13', processDefinitionId: 'order', version: 3, tenantId: 'acme' },
       ]),
-      [MIGRATION]: { changedJobs: [change('pay')] },
+      [MIGRATION]: { keptProperties: [change('pay')] },
     });
     expect(stdout).toContain(`run "grevy migrate ${terms} --to 3" with --recreate-job pay`);
-  });
-
-  it('fails with --strict if the migration keeps more than its dry run', async () => {
-    expect((await migrate('1 --strict')).exitCode).toBe(0);
-    expect((await migrate('1 --strict', { [MIGRATION]: { changedJobs: [change('pay')] } })).exitCode).toBe(1);
   });
 
   const MOVED = rejected(
@@ -403,11 +385,6 @@ describe('grevy migrate', () => {
     ]);
   });
 
-  it('migrates on an older server with --strict once the unchecked tokens are accepted', async () => {
-    const result = await migrate('1 --strict --accept unchecked:tokens', { [DRY_RUN]: OF_1_5 });
-    expect([result.exitCode, fingerprintsOf(result)]).toEqual([0, [undefined]]);
-  });
-
   it('adds up the parts of a dry run', async () => {
     const keys = Array.from({ length: 1_000 }, (_, key) => String(key));
     const result = await migrate('process:order --dry-run', {
@@ -417,8 +394,12 @@ describe('grevy migrate', () => {
         checked: 500,
         migratable: 499,
         rejections: [{ ...GROUP, reason: 'Unmapped' }],
-        changedEvents: [change('late', 'TIMER'), change('paid', 'CORRELATION_KEY')],
-        changedJobs: [change('pay')],
+        keptProperties: [
+          change('late', 'TIMER', 'RESUBSCRIBE'),
+          change('paid', 'CORRELATION_KEY', 'RESTART'),
+          change('pay'),
+        ],
+        fingerprints: [],
         missingVariables: [{ ...GROUP, name: 'fee' }],
         instancesWithUncheckedVariables: 3,
       },
@@ -437,13 +418,17 @@ describe('grevy migrate', () => {
         ...['Some jobs', "'pay' keeps", '--recreate-job pay', 'The old job is canceled'],
         ...['Some elements', "'paid' keeps", 'grevy move', 'repeats all'],
         ...['lack variables', "'fee' is missing", 'read as null', '6 process instances were not checked'],
-        ...['were not compared in 998 process instances', 'The tokens of 998'],
       ].map(containing),
     );
   });
 
   it('has no warnings in a clean dry run', async () => {
     expect((await migrate('1 --dry-run')).output).toEqual([containing('This would migrate 1 of 1')]);
-    expect(JSON.parse((await migrate('1 --dry-run --json')).stdout)).toMatchObject({ ...PLAN, ...COUNTS });
+    expect(JSON.parse((await migrate('1 --dry-run --json')).stdout)).toMatchObject({
+      ...PLAN,
+      checked: 1,
+      migratable: 1,
+      rejections: [],
+    });
   });
 });

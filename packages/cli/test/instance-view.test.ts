@@ -19,6 +19,7 @@ const show = (routes: object, flags = '') =>
   grevy(`instance 1${flags}`, {
     'GET /process-instances/1': INSTANCE,
     [WAITING]: pageOf([]),
+    [RESTART]: { restartedFrom: null, restartedAs: null },
     [`${EVENTS}100`]: eventsOf([]),
     [ELEMENTS]: pageOf([]),
     'POST /variables/search': pageOf([]),

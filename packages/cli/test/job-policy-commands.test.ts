@@ -78,9 +78,12 @@ it.each(['pause pay', 'set pay --max-active 1'])('prints no warning for "%s" wit
   expect(await policy(`${words} --tenant acme --json`)).toMatchObject({ exitCode: 0, stderr: '' });
 });
 
+const FORBIDDEN =
+  "Insufficient permissions to perform operation 'SUSPEND_PROCESS_INSTANCE' on resource 'PROCESS_DEFINITION', required resource identifiers are one of '[*]'";
+
 it.each([
-  ['pay', 'Needs SUSPEND_PROCESS_INSTANCE', [containing('Name your process with --process')]],
-  ['pay --process order', 'Needs SUSPEND_PROCESS_INSTANCE', []],
+  ['pay', FORBIDDEN, [containing('Name your process with --process')]],
+  ['pay --process order', FORBIDDEN, []],
   ['pay', 'No', []],
 ])('suggests a process only if that would help "pause %s": %s', async (words, detail, advice) => {
   const { output } = await policy(`pause ${words}`, { [`POST ${PATH}/pause`]: rejected(403, detail) });

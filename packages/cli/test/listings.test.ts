@@ -321,7 +321,8 @@ describe('messages', () => {
       },
     });
     expect(lines).toContainEqual(expect.stringMatching(/^The server cannot list the events: /));
-    expect(lines.slice(7)).toEqual(['NEAR MISSES', ...miss('1')]);
+    expect(lines).toContainEqual(expect.stringMatching(/^The server cannot list the restarts: /));
+    expect(lines.slice(8)).toEqual(['NEAR MISSES', ...miss('1')]);
   });
 });
 
@@ -352,12 +353,4 @@ it('says since when it has searched the audit log, in place of saying that there
     'POST /audit-logs/search?maxTotal=1000&searchDepth=5000': { ...pageOf([]), searchedSince: DATE },
   });
   expect(output).toEqual([containing(`! Only the audit log entries since ${PRINTED_DATE} were searched.`)]);
-});
-
-it('lists the audit log of a server that rejects the bounds of the search', async () => {
-  const { output, exitCode } = await grevy('audit', {
-    'POST /audit-logs/search?maxTotal=1000&searchDepth=100000': rejected(400),
-    'POST /audit-logs/search': pageOf([]),
-  });
-  expect([exitCode, output]).toEqual([0, ['! No audit log entries.']]);
 });

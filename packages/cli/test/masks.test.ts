@@ -102,6 +102,36 @@ describe('with masks', () => {
     }
   });
 
+  it('the command line suggests --set instead', async () => {
+    const key = await start({ payees: [{ name: 'Ann', city: 'Ulm', iban: IBAN }] });
+    const pasted = JSON.stringify({ payees: [{ name: 'Eve', city: 'Rom', iban: '(hidden)' }] });
+    for (const [selection, path] of [
+      [key, 'LIST[2].FIELD'],
+      [`key:${key}`, 'PATH'],
+    ]) {
+      const { stderr } = await grevy('set-variables', selection, '--variables', pasted);
+      expect(stderr, selection).toContain(`--set '${path}=VALUE'`);
+    }
+    await grevy('set-variables', key, '--set', 'payees[1].name=Eve', '--set', 'payees[1].city=Rom');
+    expect(await shown(key)).toEqual(JSON.parse(pasted));
+  });
+
+  it('the command line expects a row by its visible values', async () => {
+    const key = await start({ payees: ['Ann', 'Bob'].map((name) => ({ name, iban: IBAN })) });
+    const edit = (name: string) =>
+      grevy(
+        'set-variables',
+        key,
+        '--set',
+        'payees[2].city=Rom',
+        '--expect',
+        `payees[2]:={"name":"${name}","iban":"(hidden)"}`,
+      );
+    expect((await edit('Ann')).stderr).toContain("'payees[2]' no longer has the expected value");
+    expect(await edit('Bob')).toMatchObject({ exitCode: 0 });
+    expect((await shown(key)).payees[1]).toEqual({ name: 'Bob', iban: '(hidden)', city: 'Rom' });
+  });
+
   it('a copied string is no new variable, except for a program', { tags: 'long' }, async () => {
     const key = await start({ iban: IBAN });
     const variables = { note: 'Refund to (hidden)' };

@@ -172,7 +172,7 @@ it('names what is wrong with its arguments', async () => {
   expect((await migrate('return', '--map', 'ask')).stderr).toContain('SOURCE=TARGET');
   expect((await migrate('return', '--to', '9')).stderr).toContain('There is no version "9"');
   expect((await migrate('process:return*')).stderr).toContain('one process of one tenant at a time');
-  expect((await migrate('nothing')).stderr).toContain('no running process instance');
+  expect((await migrate('process:nothing')).stderr).toContain('no running process instance');
   expect((await migrate('return', '--map', 'aks=question', '--dry-run')).stdout).toContain(
     "non-existing source element id 'aks'",
   );
@@ -256,7 +256,7 @@ it('names a job that keeps its type, and creates it anew for one instance or in 
   };
   expect(
     (await send(server, 'POST', `/grevy/process-instances/${keys[1]}/migration`, { body: plan })).status,
-  ).toBe(204);
+  ).toBe(200);
   await post('/grevy/process-instances/migration', { ...plan, filter, recreateJobElementIds: ['send'] });
   await expectTypes('email', 'email', 'email');
 });
@@ -266,10 +266,10 @@ it('has a batch operation that names changed events, and resubscribes them', asy
   const request = { filter: { processDefinitionId: 'deposit' }, targetProcessDefinitionKey };
   const path = '/grevy/process-instances/migration';
 
-  expect((await post(path, request)).changedEvents).toMatchObject([
+  expect((await post(path, request)).keptProperties).toMatchObject([
     { kept: 'payed', target: 'paid', count: 2 },
   ]);
-  expect((await post(path, { ...request, resubscribeElementIds: ['wait'] })).changedEvents).toEqual([]);
+  expect((await post(path, { ...request, resubscribeElementIds: ['wait'] })).keptProperties).toEqual([]);
 
   await arePaid();
 });

@@ -87,16 +87,20 @@ it.each([
   },
 );
 
-it('counts the instances as unchecked if the server is too old', { tags: 'long' }, async () => {
+it('counts the instances as unchecked if a request fails', { tags: 'long' }, async () => {
   const found = {
     ...NOTHING,
     missingVariables: [missing('other', 1)],
     uncheckedVariableReasons: ['Earlier.'],
   };
-  expect(await checked(fileWith(CONTRACT), found, [rowOf('7')], serverWith(null))).toEqual({
+  expect(
+    await checked(fileWith(CONTRACT), found, [rowOf('7')], {
+      modelsOf: () => Promise.reject(new Error('Busy.')),
+    }),
+  ).toEqual({
     ...found,
     instancesWithUncheckedVariables: 1,
-    uncheckedVariableReasons: ['Earlier.', expect.stringContaining('Grevy 1.4 or newer')],
+    uncheckedVariableReasons: ['Earlier.', 'Busy.'],
   });
 });
 

@@ -8,13 +8,7 @@ const MIGRATION = 'POST /grevy/process-instances/1/migration';
 const DRY_RUN = 'POST /grevy/process-instances/migration-dry-run';
 const GROUP = { count: 1, processInstanceKeys: ['1'] };
 const CHECKED = {
-  ...{
-    checked: 1,
-    migratable: 1,
-    rejections: [],
-    partlyComparedInstances: 0,
-    instancesWithUncheckedTokens: 0,
-  },
+  ...{ checked: 1, migratable: 1, rejections: [] },
   fingerprints: [{ processInstanceKey: '1', fingerprint: 'first' }],
 };
 const migrate = (words: string, routes = {}) =>
@@ -58,8 +52,9 @@ it('sends the tasks whose forms are to be replaced', async () => {
 });
 
 it('names the same instance in the remedy of a migration with a mapping', async () => {
-  const changedJobs = [{ ...GROUP, elementId: 'pay', kept: 'a', target: 'b' }];
-  expect((await migrate('1 --map charge=pay', { [MIGRATION]: { changedJobs } })).stdout).toContain(
+  const remedy = { property: 'JOB_TYPE', name: '', remedy: 'RECREATE_JOB', remedyElementId: 'pay' };
+  const keptProperties = [{ ...GROUP, ...remedy, elementId: 'pay', kept: 'a', target: 'b' }];
+  expect((await migrate('1 --map charge=pay', { [MIGRATION]: { keptProperties } })).stdout).toContain(
     'run "grevy migrate 1 --to 3" with --recreate-job pay',
   );
 });
@@ -87,4 +82,19 @@ it('gives a program the command that repairs a token which does not fit the targ
   };
   const { stdout } = await migrate('1 --json', { [MIGRATION]: { tokenConflicts: [conflict] } });
   expect(JSON.parse(stdout).repairCommands).toEqual(['grevy modify 1 --activate pack']);
+});
+
+it('migrates nothing on a server of 1.7, which would not reject a harmful conflict', async () => {
+  const conflict = {
+    kind: 'REPEATED_STEP',
+    elementId: 'pay',
+    otherElementId: '',
+    activateIds: [],
+    terminateIds: [],
+  };
+  const result = await migrate('1', {
+    [DRY_RUN]: { ...CHECKED, tokenConflicts: [{ ...conflict, ...GROUP }] },
+  });
+
+  expect([result.stderr, bodiesOf(result, MIGRATION)]).toEqual([containing('needs a newer server'), []]);
 });

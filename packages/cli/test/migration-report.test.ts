@@ -6,7 +6,7 @@ import { containing } from './mock-api.js';
 const SELECTION = { words: 'process:order', command: 'the command' };
 const NONE = {
   ...{ tokenConflicts: [], keptProperties: [], keptModels: [], missingVariables: [] },
-  ...{ partlyComparedInstances: 0, instancesWithUncheckedTokens: 0, immediateEvents: [] },
+  immediateEvents: [],
 };
 const GROUP = { count: 1, processInstanceKeys: ['7'] };
 const linesOf = (findings: object) => formatFindings({ ...NONE, ...findings }, SELECTION);
@@ -182,9 +182,7 @@ describe('a missing variable', () => {
 
 it('names what was not checked', () => {
   const unchecked = { instancesWithUncheckedVariables: 1, uncheckedVariableReasons: ['Too large.'] };
-  expect(linesOf({ ...unchecked, partlyComparedInstances: 2, instancesWithUncheckedTokens: 3 })).toEqual([
+  expect(linesOf(unchecked)).toEqual([
     'The variables of 1 process instance were not checked. Too large. [unchecked:variables]',
-    expect.stringMatching(/in 2 process instances.*\[unchecked:properties\]$/),
-    expect.stringMatching(/of 3 process instances.*\[unchecked:tokens\]$/),
   ]);
 });

@@ -16,6 +16,7 @@ const timeout = (call: string) => new GatewayError(call, 'DEADLINE_EXCEEDED', 'L
 it('names the broker that is down after scaling, and only counts those of an older gateway', () => {
   expect(outageSentences(topologyWith('LEADER', 'HEALTHY', { downBrokerIds: [4] }))).toEqual([
     'Broker 4 is down.',
+    expect.stringContaining('may itself be cut off'),
   ]);
   expect(outageSentences(topologyWith('LEADER', 'HEALTHY'))).toEqual([
     'The gateway reaches only 1 of 2 brokers.',
@@ -43,7 +44,8 @@ it.each([
 });
 
 it('does not call a gateway unreachable that cannot sign anybody in', () => {
-  const text = 'The gateway cannot read users and permissions from partition 1 at present.';
+  const text =
+    'The gateway cannot read users and permissions from partition 1 at present. Please try again later.';
   expect(reportOf(new GatewayError('Topology', 'UNAVAILABLE', text)).message).toMatch(
     /reaches no broker.*GREVY_CLUSTER_SECRET/,
   );

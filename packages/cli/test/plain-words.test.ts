@@ -39,16 +39,15 @@ describe('the refusal of a model', () => {
   });
 
   it.each([
-    ['', 'line 1: The file is empty or ends too early.'],
-    ['no XML', 'line 1: The file does not begin as XML does, with "<", or has another encoding'],
-    ['\n<?xml version="1.0"?><a/>', 'line 2: Something stands before "<?xml".'],
+    ['', 'line 1: document must contain a root element.'],
+    ['\n<?xml version="1.0"?><a/>', 'line 2: an XML declaration must be at the start of the document.'],
     ['<!DOCTYPE a><a/>', 'line 1: A DOCTYPE is not allowed.'],
     [
       `<definitions xmlns="${BPMN}" targetNamespace="t"><process id="p"/></definitions>`,
       '- Element: definitions\n    - ERROR: No process is executable (isExecutable="true"',
     ],
     ['<html/>', "line 1: A BPMN file does not begin with an element 'html'."],
-    ['<\xe4/>', 'line 1: A character is not saved as UTF-8, though the file says so'],
+    ['<\xe4/>', 'line 1: The file cannot be read: it is not saved as UTF-8'],
   ])('of a file with %j', (text, words) => {
     const resource = { name: 'a.bpmn', bytes: Buffer.from(text, 'latin1') };
     const read = readBpmn(resource, { runtime: { nowMs: 0, zone: 'UTC', random: () => 0 } });

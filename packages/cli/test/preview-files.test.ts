@@ -143,7 +143,7 @@ it('shows a form unless a finding prevents it, and of the notes only suspected m
     model: { id: 'contact' },
     findings: [{ severity: 'warning', message: 'Odd' }],
   });
-  expect(read('form', FORM, [...notes, { message: 'so the form cannot be shown.' }]).model).toBeUndefined();
+  expect(read('form', FORM.replace('textfield', 'unknown'), notes).model).toBeUndefined();
   expect(readSavedModel('a', 'bpmn', undefined, [])).toEqual({ findings: [] });
 });
 

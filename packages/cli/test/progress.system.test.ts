@@ -53,11 +53,12 @@ describe.skipIf(!existsSync('/usr/bin/script'))('on a terminal', () => {
   });
 
   it('a worker shows what it has done, below its log', async () => {
+    // The previous test has left a job too.
     await run('grevy', ['create', 'order', '--variables', '{"n":1}', '--address', server.address]);
     const shown = await onTerminal(
-      ...['create', 'worker', 'work', '--handler', 'cat', '--max-jobs-handle', '1', '--stream-enabled'],
+      ...['create', 'worker', 'work', '--handler', 'cat', '--max-jobs-handle', '2', '--stream-enabled'],
     );
-    expect(shown).toMatch(/\d active, 1 completed, 0 failed/);
+    expect(shown).toMatch(/\d active, 2 completed, 0 failed/);
     const lines = shown.split(/\r\n|\r/).map((line) => stripVTControlCharacters(line));
     expect(lines.some((line) => line.includes('Handler completed job'))).toBe(true);
   });

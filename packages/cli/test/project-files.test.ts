@@ -114,7 +114,7 @@ it(
   () => {
     const users = [{ username: 'application', password: '${APP_PASSWORD}' }];
     save('a.yaml', JSON.stringify({ camunda: { security: { initialization: { users } } } }));
-    const password = () => loadDevSettings({ config: 'a.yaml' }).credentials.CAMUNDA_BASIC_AUTH_PASSWORD;
+    const password = () => loadDevSettings({ config: ['a.yaml'] }).credentials.CAMUNDA_BASIC_AUTH_PASSWORD;
     const generated = password();
     vi.stubEnv('SHOP', 'shell');
     save('.env', '\uFEFFAPP_PASSWORD="of the file"\r\nSHOP=file\r\n');
@@ -186,7 +186,7 @@ it('generates the passwords of initial users once, and keeps them out of Git', (
     'a.yaml',
     `# password: \${MAIL_PASSWORD}\n${JSON.stringify({ camunda: { security: { initialization: { users } } } })}`,
   );
-  const loads = [1, 2].map(() => loadDevSettings({ config: 'a.yaml' }));
+  const loads = [1, 2].map(() => loadDevSettings({ config: ['a.yaml'] }));
   const { APP_PASSWORD, PEOPLE_PASSWORD, ...others } = parseEnv(readFileSync('.dev/passwords.env', 'utf8'));
   expect([others, readFileSync('.dev/.gitignore', 'utf8')]).toEqual([{}, '*\n']);
   for (const settings of loads)
@@ -207,7 +207,7 @@ it.for([
     Object.entries(roles).map(([role, names]) => [role, { users: names }]),
   );
   save('a.yaml', JSON.stringify({ camunda: { security: { initialization: { users, defaultRoles } } } }));
-  const { connectorCredentials, credentials, programUsers } = loadDevSettings({ config: 'a.yaml' });
+  const { connectorCredentials, credentials, programUsers } = loadDevSettings({ config: ['a.yaml'] });
   expect([connectorCredentials, credentials, programUsers.map(({ username }) => username)]).toEqual([
     name && { CAMUNDA_BASIC_AUTH_USERNAME: name, CAMUNDA_BASIC_AUTH_PASSWORD: `password-of-${name}` },
     {},
@@ -223,7 +223,7 @@ it('refuses the settings of a cluster for development', { tags: 'long' }, () => 
       grevy: { nats: { servers: ['nats://nats.invalid'] } },
     }),
   );
-  expect(() => loadDevSettings({ config: 'a.yaml' })).toThrow('The settings are those of a cluster.');
+  expect(() => loadDevSettings({ config: ['a.yaml'] })).toThrow('The settings are those of a cluster.');
 });
 
 it('reads the keys that an import skips', async () => {

@@ -132,12 +132,12 @@ it.each([
   ['prioritize 3 --to 2147483648', 2, '--to needs an integer'],
   ['prioritize 3 --to 1e3', 2, '--to needs an integer'],
   ['prioritize type:pay --to 1', 2, 'Set 1 job to the priority 1? Confirm'],
-  ['prioritize 1 type:pay --to 1', 2, 'Confirm with --yes'],
+  ['prioritize 2251799813685251 type:pay --to 1', 2, 'Confirm with --yes'],
   ['retry 1 --retries 0', 2, '--retries needs'],
   ['tasks --limit 0', 2, '--limit needs'],
   ['tasks --limit 10001', 2, '--limit needs'],
   ['resolve 8', 1, 'No (CODE)'],
-  ['retry 1 process:order', 2, 'Resolve 1 incident? Confirm'],
+  ['retry 2251799813685251 process:order', 2, 'Resolve 1 incident? Confirm'],
   ['incidents --by-cause order', 2, 'takes no search'],
 ])('grevy %s changes nothing', async (line, exitCode, text) => {
   const result = await grevy(line, READS);
@@ -152,14 +152,17 @@ describe('grevy resolve', () => {
     [rejected(404), 'POST /process-instances/7/incidents/search', {}],
   ])('sets variables and retries first, for the key of %j', async (entity, search, filter) => {
     const changes = [
-      ['POST /grevy/incidents/2/correction', { variables: { a: 1 }, reportResult: true }],
+      [
+        'POST /grevy/incidents/2/correction',
+        { variables: { a: 1 }, refreshCopies: true, reportResult: true },
+      ],
       ['PATCH /jobs/3', { changeset: { retries: 1 } }],
       ['POST /incidents/2/resolution'],
     ];
     const { requests, lines } = await grevy('resolve 7 --variables {"a":1}', {
       'GET /grevy/entities/7': entity,
       [search]: pageOf([INCIDENT]),
-      ...Object.fromEntries(changes.map(([route]) => [route, { changes: [] }])),
+      ...Object.fromEntries(changes.map(([route]) => [route, { changes: [], kept: [] }])),
     });
     expect(requests.slice(1)).toEqual([
       [
@@ -173,8 +176,8 @@ describe('grevy resolve', () => {
 
   it.each([
     [409, "Nothing was changed: 'iban'", "'iban'"],
-    [409, 'Finish the upgrade of the cluster', 'needs a newer version'],
-    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'needs a newer version'],
+    [409, 'Finish the upgrade of the cluster', 'Finish the upgrade'],
+    [404, 'There is no endpoint at /v2/grevy/incidents/2/correction', 'no endpoint'],
   ])('retries nothing if the correction gets %i %s', async (status, detail, text) => {
     const { requests, exitCode, stderr } = await grevy('resolve process:order --yes --variables {"a":1}', {
       'POST /incidents/search': pageOf([INCIDENT]),
@@ -185,19 +188,6 @@ describe('grevy resolve', () => {
       'POST /grevy/incidents/2/correction',
       expect.stringContaining(text),
     ]);
-  });
-
-  it('does without the report at a gateway of 1.5', async () => {
-    const { requests, lines } = await grevy('resolve process:order --yes --variables {"a":1}', {
-      'POST /incidents/search': pageOf([INCIDENT]),
-      'POST /grevy/incidents/2/correction': inTurn(
-        rejected(400, 'Request property [reportResult] is unknown'),
-        {},
-      ),
-      'PATCH /jobs/3': {},
-      'POST /incidents/2/resolution': {},
-    });
-    expect([requests[2][1], lines]).toEqual([{ variables: { a: 1 } }, ['Resolved 1 incident.']]);
   });
 
   it('reports no success while the read model still shows the incident', async () => {
@@ -421,6 +411,7 @@ describe('a listing', () => {
 
 describe('grevy instance', () => {
   const DETAILS = {
+    'GET /grevy/process-instances/1/restart': { restartedFrom: null, restartedAs: null },
     'GET /grevy/process-instances/1/events?allSteps=false&limit=100': {
       items: [],
       earlierCursor: null,

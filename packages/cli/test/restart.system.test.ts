@@ -3,7 +3,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeEach, expect, it } from 'vitest';
 
 const server = await startEmbeddedApi();
@@ -119,7 +119,7 @@ it(
     let processes = 0;
 
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.tuple(ending, ending), { minLength: 1, maxLength: 3 }),
         search,
         fc.boolean(),
@@ -236,7 +236,7 @@ it('names what has happened to each case since its cancellation', { timeout: 60_
     '1 process instance would be left out:',
     "1 × 's1' keeps waiting with its old correlation key, although =order.ref now has another value.",
     `1 × A message 'paid' came for 's1' after the cancellation, and must be published again. (${missed})`,
-    `1, such as ${entered}: The instance ${again} has since started with the same business ID. To restart this one anyway, name its key.`,
+    `1, such as ${entered}: The instance ${again} has the same business ID, and ran at the same time or later. To restart this one anyway, name its key.`,
     "3 × The variable 'callback' of 's1' contains the key of the canceled instance, and keeps it.",
     '3 × Version 2 is deployed, but the new instance runs version 1.',
   ]);

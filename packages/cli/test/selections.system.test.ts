@@ -44,6 +44,35 @@ it.each([
   expect((await grevy(verb, id, 'var.customerId=771042', '--yes')).stdout).toContain(result);
 });
 
+it.each([
+  ...['cancel', 'suspend', 'resume', 'restart', 'erase', 'retry', 'resolve'].map((verb) => [verb]),
+  ['migrate', '--to', '1'],
+  ['set-variables', '--set', 'a=1'],
+  ['prioritize', '--to', '5'],
+])('%s rejects a heading, a typo and keys in quotes', async (verb, ...flags) => {
+  const keys = [await start('work'), await start('work')];
+  const quoted = keys.map((key) => `"${key}"`);
+  const change = (...words: string[]) => grevy(verb, ...words, ...flags, '--yes');
+
+  for (const words of [['KEY', ...keys], [['KEY', ...keys].join('\n')], [['KEY', ...keys].join()]])
+    expect((await change(...words)).stderr).toMatch(/["']KEY["']/);
+  expect(await change('KEY', ...keys)).toMatchObject(failure("'KEY' is neither a key nor"));
+  expect(await change('work,wrok')).toMatchObject(failure("'wrok' is neither a key nor"));
+  for (const words of [quoted, [quoted.join()], [quoted[0]], [JSON.stringify(keys)]])
+    expect(await change(...words)).toMatchObject(failure('write keys without quotes'));
+  expect(await Promise.all(keys.map(stateOf))).toEqual(['ACTIVE', 'ACTIVE']);
+});
+
+it('a process or a job type with nothing to change is no error', async () => {
+  await start('work');
+
+  expect(await grevy('cancel', 'shipping', '--yes')).toMatchObject({ exitCode: 0 });
+  expect(await grevy('retry', 'ship*', '--yes')).toMatchObject({ exitCode: 0 });
+  expect(await grevy('cancel', 'process:unknown', '--yes')).toMatchObject({ exitCode: 0 });
+  expect(await grevy('retry-now', 'work')).toMatchObject({ exitCode: 0 });
+  expect(await grevy('retry-now', 'wrok')).toMatchObject(failure("'wrok' is neither"));
+});
+
 it('cancel names a called instance whose caller is not selected', async () => {
   const key = await start('caller', { id: 'called' });
 

@@ -39,6 +39,7 @@ vi.mock('@grevy/runtime', async (original) => ({
   tuneGarbageCollection: vi.fn(),
 }));
 vi.mock('@grevy/connectors', () => ({ startConnectors: vi.fn() }));
+vi.mock('../src/terminal/force-exit.js', () => ({ forceExit: () => process.exit(1) }));
 vi.mock('../src/terminal/stop-signals.js', () => ({ stopSignal: vi.fn(), deferStopSignals: vi.fn() }));
 
 const DATA = { dataDirectory: '/data', backups: { store: 'a' } };
@@ -299,7 +300,6 @@ describe('grevy start', () => {
 
   it.each([
     ['EADDRINUSE', 'No', /another server/],
-    [undefined, 'No address added', /another server/],
     ['EACCES', 'No', /may not use/],
     ['EPERM', 'No', /may not use/],
     ['OTHER_PARTITION_COUNT', 'No', /partition-count/],

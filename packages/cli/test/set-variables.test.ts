@@ -1,9 +1,9 @@
-// What `grevy set-variables` sends, also to an older server, and how it adds up the results of many instances.
+// What `grevy set-variables` sends, and how it adds up the results of many instances.
 import { describe, expect, it } from 'vitest';
 import { reportOf } from '../src/commands/variables/edit-report.js';
 import { storedTypesAt } from '../src/commands/variables/stored-types.js';
 import { INSTANCES_PER_VARIABLE_SEARCH, MAX_PREVIEWED_STEPS } from '../src/limits.js';
-import { bodiesOf, containing, grevy, INSTANCE, pageOf, rejected } from './mock-api.js';
+import { bodiesOf, containing, grevy, INSTANCE, pageOf } from './mock-api.js';
 
 const EDITS = 'POST /grevy/element-instances/1/variable-edits';
 const OLD_UPDATE = 'PUT /element-instances/1/variables';
@@ -23,9 +23,10 @@ const setVariables = (words: string, routes = {}) =>
 it.each([
   ['--variables {"a":1}', { variables: { a: 1 } }],
   ['--variables {"a":1} --local --if-missing', { variables: { a: 1 }, local: true, ifMissing: true }],
-  ['--unset a --refresh-copies', { variables: {}, edits: [{ path: 'a', unset: true }], refreshCopies: true }],
+  ['--unset a --refresh-copies --force', { variables: {}, edits: [{ path: 'a', unset: true }], force: true }],
+  ['--variables {"a":1} --no-refresh-copies', { variables: { a: 1 }, refreshCopies: false }],
 ])('sends only what %s says', async (flags, body) => {
-  expect(bodiesOf(await setVariables(`1 ${flags}`), EDITS)).toEqual([body]);
+  expect(bodiesOf(await setVariables(`1 ${flags}`), EDITS)).toEqual([{ refreshCopies: true, ...body }]);
 });
 
 it.each([
@@ -39,8 +40,10 @@ it.each([
 });
 
 it('fails for a key that no running instance has', async () => {
-  const { stderr } = await setVariables('1 --unset a', { 'POST /process-instances/search': pageOf([]) });
-  expect(stderr).toContain('No running process instance has the key 1.');
+  const { stderr } = await setVariables('2251799813685249 --unset a', {
+    'POST /process-instances/search': pageOf([]),
+  });
+  expect(stderr).toContain('No running process instance has the key 2251799813685249.');
 });
 
 it('counts for --if-missing only the instances whose root scope lacks one of the variables', async () => {
@@ -71,43 +74,9 @@ it.each([
   },
 );
 
-describe.each([
-  ['a gateway without the route', rejected(404, 'No route for /grevy/element-instances/1/variable-edits')],
-  ['a gateway that lacks a property', rejected(400, 'Request property [edits] is unknown')],
-  ['an older broker', rejected(409, 'Finish the upgrade first')],
-])('with %s', (_, rejection) => {
-  const routes = { [EDITS]: rejection, [OLD_UPDATE]: {} };
-
-  it('replaces whole variables through the older route, and says what is unknown', async () => {
-    const result = await setVariables('1 --variables {"a":1} --local', routes);
-    expect(bodiesOf(result, OLD_UPDATE)).toEqual([{ variables: { a: 1 }, local: true }]);
-    expect(result.lines.at(-1)).toContain('cannot say what keeps an old value');
-  });
-
-  it('changes nothing for a newer option', async () => {
-    const result = await setVariables('1 --unset a --refresh-copies', routes);
-    expect([result.stderr, bodiesOf(result, OLD_UPDATE)]).toEqual([
-      containing('1.6 for --unset and --refresh-copies.'),
-      [],
-    ]);
-  });
-});
-
-it.each([
-  ['a dry run on an older server', '--dry-run --json', 0, containing('"note"')],
-  ['another rejection', '--yes', 1, containing('Updated 0')],
-])('does not use the older route for %s', async (_, flags, exitCode, stdout) => {
-  const routes = {
-    [EDITS]: rejected(400, 'Too large'),
-    [`${EDITS}/dry-run`]: rejected(409, 'Finish the upgrade'),
-  };
-  const result = await setVariables(`1 --variables {"a":1} ${flags}`, routes);
-  expect([result, bodiesOf(result, OLD_UPDATE)]).toMatchObject([{ exitCode, stdout }, []]);
-});
-
 describe('the report', () => {
   const linesOf = (result: object, isDryRun = false) =>
-    reportOf([{ changes: [], ...result }], [], isDryRun).lines;
+    reportOf([{ ...NOTHING, ...result }], [], isDryRun).lines;
   const copy = (scopeKey: string, isRefreshable: boolean) => ({
     kind: 'COPY',
     name: 'to',
@@ -144,11 +113,11 @@ describe('the report', () => {
     ]);
   });
 
-  it('adds up the instances, also if a server of 1.5 has reported some', () => {
+  it('adds up the instances', () => {
     const results = [
       { changes: [change()], kept: [copy('2', true)], hasMoreKept: true },
       { changes: [change()], kept: [copy('3', true), copy('4', false)] },
-      { changes: [change()] },
+      { changes: [change()], kept: [] },
     ];
 
     const { warnings, fields } = reportOf(results, [], true);
@@ -158,8 +127,10 @@ describe('the report', () => {
       kept: [{ ...copy('2', true), count: 2 }, copy('4', false)],
       hasMoreKept: true,
     });
-    expect(warnings.slice(-2)).toEqual([containing('More may keep'), containing('Add --refresh-copies')]);
-    expect(reportOf(results.slice(2), [], true).fields).toEqual({ variables: [change()] });
+    expect(warnings.slice(-2)).toEqual([
+      containing('More may keep'),
+      containing('Leave out --no-refresh-copies'),
+    ]);
   });
 
   it('shows the inputs of the steps only in a dry run', () => {
@@ -181,7 +152,7 @@ describe('the report', () => {
     [MAX_PREVIEWED_STEPS + 1, false, true],
   ])('says whether there are more than %i steps (%#)', (count, hasMoreSteps, isSaid) => {
     const { lines, fields } = reportOf(
-      [{ changes: [], steps: Array(count).fill(step([])), hasMoreSteps }],
+      [{ ...NOTHING, steps: Array(count).fill(step([])), hasMoreSteps }],
       [],
       true,
     );
@@ -250,7 +221,7 @@ describe('the selection', { tags: 'long' }, () => {
       'POST /variables/search?truncateValues=false': pageOf([]),
     });
     expect(bodiesOf(result, EDITS)).toEqual([
-      { variables: {}, edits: [{ path: 'a.b', value: 1 }], ifMissing: true },
+      { variables: {}, edits: [{ path: 'a.b', value: 1 }], ifMissing: true, refreshCopies: true },
     ]);
   });
 

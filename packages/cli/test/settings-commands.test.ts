@@ -63,3 +63,80 @@ it.each([
     containing(`The e-mail to ${recipient}@example.com has failed`),
   ]);
 });
+
+it.each([
+  'config',
+  'postgresql schema',
+  'notifications test',
+  'start',
+  'gateway',
+  'dev',
+  'restore --backup-id 1',
+  'backup verify',
+  'history restore',
+  'log accept-loss',
+])('reads every file that "%s" is given', async (command) => {
+  inFolderWith({
+    'a.yaml': 'grevy.postgresql.schema: a',
+    'b.yaml': 'grevy.postgresql.schema: b',
+    'models/a.txt': '',
+  });
+  expect(await grevy(`${command} --config a.yaml --config b.yaml`)).toMatchObject({
+    exitCode: 2,
+    stderr: containing('grevy.postgresql.schema has different values in a.yaml:1 and b.yaml:1'),
+  });
+});
+
+const SEARCH = 'io.camunda.zeebe.exporter.ElasticsearchExporter';
+
+it.each([
+  [{ className: 'com.example.AuditExporter', jarPath: 'audit.jar' }, 'is a Java archive'],
+  [{ className: SEARCH, args: { index: { prefix: 'my_orders' } } }, 'failed validation'],
+  [{ jarPath: 'missing.mjs' }, 'is not readable'],
+  [{ className: 'io.grevy.exporter.WebhookExporter' }, 'failed validation'],
+])('rejects the exporter %j as a start does', async (audit, text) => {
+  configure({ 'zeebe.broker.exporters': { audit } });
+  expect(await grevy('config')).toMatchObject({ exitCode: 2, stdout: '', stderr: containing(text) });
+});
+
+it('warns of an unknown argument of an exporter, and does not connect to its target', async () => {
+  let requests = 0;
+  const { url } = await mockServer((response) => response.end(String(++requests)));
+  configure({ 'zeebe.broker.exporters.search': { className: SEARCH, args: { url, prefix: 'orders' } } });
+  expect(await grevy('config')).toMatchObject({
+    exitCode: 0,
+    stderr: containing('Did you mean args.index.prefix?'),
+  });
+  expect(requests).toBe(0);
+});
+
+it('loads an exporter apart from the command, which its timers would keep alive', async () => {
+  inFolderWith({
+    'config/application.yaml': 'zeebe.broker.exporters.audit.jarPath: audit.mjs',
+    'audit.mjs': `globalThis.auditTimer = setInterval(() => console.log('waiting'), 1);
+      export default class { configure() {} exportBatch() {} }`,
+  });
+  const { exitCode, stdout } = await grevy('config --json');
+  expect([exitCode, JSON.parse(stdout).length > 0, 'auditTimer' in globalThis]).toEqual([0, true, false]);
+});
+
+const checkExporter = (source: string) => {
+  inFolderWith({
+    'config/application.yaml': 'zeebe.broker.exporters.audit.jarPath: audit.mjs',
+    'audit.mjs': source,
+  });
+  return grevy('config');
+};
+
+it('accepts the class of an exporter whose callbacks are fields', async () => {
+  const source = 'export default class { configure = () => {}; exportBatch = () => {}; }';
+  expect(await checkExporter(source)).toMatchObject({ exitCode: 0 });
+});
+
+it.each([
+  ['configure() {} exportRecord() {}', 'does not create an exporter with configure and exportBatch'],
+  ['configure() { return new Promise(() => {}); } exportBatch() {}', 'has not finished'],
+])('names the exporter with the body "%s", and what is wrong with it', async (body, text) => {
+  const { exitCode, stderr } = await checkExporter(`export default class { ${body} }`);
+  expect([exitCode, stderr, stderr]).toEqual([2, containing('[audit]'), containing(text)]);
+});

@@ -2,6 +2,9 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { FORWARDED_SIGNAL_MS } from '../src/limits.js';
 import { stopSignal } from '../src/terminal/stop-signals.js';
 
+// The real exit would start a watchdog that kills the test's process.
+vi.mock('node:child_process', () => ({ spawn: vi.fn() }));
+
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllEnvs();

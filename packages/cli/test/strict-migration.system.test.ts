@@ -139,11 +139,53 @@ it('migrates an instance once it has passed the changed part', async () => {
   expect(await finish('later', key)).toEqual(['pay']);
 });
 
-it('migrates without --strict, and says what it has found', async () => {
-  await release('plain', modelOf('plain', HIRING), modelOf('plain', IN_A_ROW));
-  expect(await succeeds('dev', 'migrate plain --yes')).toMatch(
+it('rejects an instance whose work would run twice, also without --strict, unless --accept names that', async () => {
+  const key = await release('plain', modelOf('plain', HIRING), modelOf('plain', IN_A_ROW));
+  const accept = '--accept unjoined-tokens:laptop:badge';
+
+  expect((await grevy(`migrate ${key} --dry-run`)).stdout).toMatch(
+    /^This would migrate 0 of 1 .*add --accept/s,
+  );
+  for (const options of ['', ' --accept skipped-step:pay'])
+    expect(await grevy(`migrate ${key}${options}`)).toMatchObject({
+      exitCode: 1,
+      stdout: expect.stringMatching(`^Migrated 0 [^]*would run twice[^]*add ${accept}`),
+    });
+  expect((await instanceOf(key)).processDefinitionVersion).toBe(1);
+  expect(await succeeds('dev', `migrate ${key} ${accept}`)).toMatch(
     /^Migrated 1 .*\[unjoined-tokens:laptop:badge\]/s,
   );
+});
+
+const undoable = (id: string, ...events: string[]) =>
+  modelOf(
+    id,
+    ['start reserve ship'],
+    'undo: intermediateThrowEvent compensate=*\n last: ship -> undo',
+    ...events.map(
+      (event) =>
+        `free: serviceTask type=${id} forCompensation=true\n ${event}: boundaryEvent attachedTo=reserve compensatedBy=free`,
+    ),
+  );
+
+it('rejects the loss of a compensation, and suggests the mapping that keeps it', async () => {
+  const key = await release('port', undoable('port', 'old'), undoable('port', 'renamed'));
+  await work('port');
+
+  const { exitCode, stdout } = await grevy(`migrate ${key}`);
+
+  expect([exitCode, stdout]).toEqual([1, expect.stringContaining('[lost-compensation:reserve:old]')]);
+  await succeeds('dev', `migrate ${key} --strict ${/--map \w+=\w+/.exec(stdout)}`);
+  expect(await finish('port', key)).toEqual(['free', 'ship']);
+});
+
+it('reports a handler that is new on a completed step, which only --strict rejects', async () => {
+  const key = await release('added', undoable('added'), undoable('added', 'new'));
+  await succeeds('dev', `migrate ${key} --strict --dry-run`);
+  await work('added');
+
+  expect((await grevy(`migrate ${key} --strict`)).exitCode).toBe(1);
+  expect(await succeeds('dev', `migrate ${key}`)).toContain('[new-compensation:reserve:free]');
 });
 
 it('keeps a timer whose finding is accepted', async () => {

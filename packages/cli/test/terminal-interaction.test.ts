@@ -20,7 +20,7 @@ describe('a confirmation', () => {
   it.each(['y', ' YES '])('is given by %j, and frees the input', async (answer) => {
     type(answer);
     await confirmOnTerminal('Delete', {});
-    expect(String(process.stderr.read())).toContain('Delete? [y/N]');
+    expect(String(process.stderr.read(process.stderr.readableLength))).toContain('Delete? [y/N]');
     expect(process.stdin.isPaused()).toBe(true);
   });
 

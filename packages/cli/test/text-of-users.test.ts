@@ -28,7 +28,7 @@ describe('a JSON object in a file', () => {
 
   it('is refused in a Windows code page', async () => {
     await expect(argument(Buffer.from(OBJECT, 'latin1'))).rejects.toThrow(
-      /--variables cannot be read: it is not saved as UTF-8.* column 11 /,
+      /--variables names the file .+, which cannot be read: it is not saved as UTF-8.* column 11 /,
     );
   });
 

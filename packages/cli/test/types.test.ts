@@ -12,7 +12,7 @@ afterAll(() => rmSync(ROOT, { recursive: true }));
 
 function types(edits = [], ...flags) {
   for (const [name, text] of Object.entries(onboardingFiles(...edits))) writeFileSync(join(ROOT, name), text);
-  return run('grevy', ['types', ROOT, '--out', OUT, ...flags]);
+  return run('grevy', ['types', ROOT, ...(flags.includes('--out') ? [] : ['--out', OUT]), ...flags]);
 }
 const generated = () => readFileSync(OUT, 'utf8');
 

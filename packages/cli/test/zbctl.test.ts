@@ -65,9 +65,9 @@ describe('the errors of zbctl', () => {
     ['deploy . --resourceNames a', 'Error: read .: is a directory\n'],
     ['complet', expect.stringContaining('Did you mean this?\n\tcomplete\n\tcompletion\n\n')],
     ['_complete', expect.stringContaining('Did you mean this?\n\tcomplete\n\n')],
-    ['complete job 5 --variables []', expect.stringContaining('cannot unmarshal array')],
-    ['complete job 5 --variables true', expect.stringContaining('cannot unmarshal bool ')],
-    ['complete job 5 --variables {', expect.stringContaining('"{": unexpected end of JSON input')],
+    ['complete job 5 --variables []', expect.stringContaining('it is an array')],
+    ['complete job 5 --variables true', expect.stringContaining('it is a boolean')],
+    ['complete job 5 --variables {', expect.stringMatching(/"\{": .* JSON at position 1/)],
     ['fail job 5', 'Error: required flag(s) "retries" not set\n'],
     ['publish message m', 'Error: required flag(s) "correlationKey" not set\n'],
     ['set variables 5', 'Error: required flag(s) "variables" not set\n'],
@@ -80,7 +80,7 @@ describe('the errors of zbctl', () => {
     ['deploy resource none.bpmn --resourceNames a', 'Error: open none.bpmn: no such file or directory\n'],
     [
       'set variables 5 --variables 7',
-      'Error: parameter "variables" requires a JSON object, got "7": json: cannot unmarshal number into Go value of type map[string]interface {}\n',
+      'Error: parameter "variables" requires a JSON object, got "7": it is a number\n',
     ],
   ])('%s: without the usage', async (line, stderr) => {
     expect(await zbctl(...line.split(' '))).toEqual({ exitCode: 1, stdout: '', stderr });

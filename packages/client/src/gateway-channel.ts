@@ -9,9 +9,12 @@ import type { ClientSettings } from './client-settings.js';
 import { GatewayError, type StatusName } from './gateway-error.js';
 import type { CallInfo, CallName } from './instrumentation.js';
 import { sharedSignal, unlessAborted } from './abort-signals.js';
+import { UNREAD_JOB_RETRY_MS } from './limits.js';
 import { type Repeatability, Retries } from './retries.js';
 import { isRepeatable, repeatWindowMs, retryPolicy, type RetryPolicy } from './retry-policy.js';
 import type { Attempt, Transport } from './transport.js';
+import { UnreadJobs } from './unread-jobs.js';
+import { yieldOf } from './worker/job-reference.js';
 
 export interface CallOptions {
   /** The timeout for each attempt of the call, in ms. */
@@ -33,12 +36,20 @@ export interface CallOptions {
 const NO_HEADERS = new Map<string, string>();
 
 export class GatewayChannel {
+  readonly unreadJobs: UnreadJobs;
   #isClosed = false;
 
   constructor(
     private readonly settings: ClientSettings,
     private readonly transport: Transport,
-  ) {}
+  ) {
+    const options = { retry: { maxTotalMs: UNREAD_JOB_RETRY_MS } };
+    this.unreadJobs = new UnreadJobs(
+      settings.runtime,
+      (job) => this.unary('FailJob', yieldOf(job, 'The client has stopped reading'), options),
+      settings.onError,
+    );
+  }
 
   /**
    * Makes a unary call, with retries.
@@ -82,8 +93,8 @@ export class GatewayChannel {
   }
 
   /**
-   * Yields the responses of a server-streaming call, and reads each only on demand. Leaving the loop cancels the call. A stream
-   * is retried only after its credentials were renewed.
+   * Yields the responses of a server-streaming call, and reads each only on demand. Leaving the loop or aborting it ends the
+   * call, and gives its unread jobs back. A stream is retried only after its credentials were renewed.
    * @throws the same errors as `unary`
    */
   async *stream<N extends keyof ServerStreamingCalls>(
@@ -101,7 +112,8 @@ export class GatewayChannel {
       for (let isRetry = false; ; isRetry = true) {
         let count = 0;
         try {
-          for await (const answer of open({ ...(await this.#attempt(info, timeoutMs, signal)), readAhead })) {
+          const attempt = { ...(await this.#attempt(info, timeoutMs, signal)), readAhead };
+          for await (const answer of this.unreadJobs.read(name, Number(request.timeout), open, attempt)) {
             count++;
             yield answer;
           }

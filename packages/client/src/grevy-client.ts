@@ -18,7 +18,7 @@ import {
   type Variables,
 } from './json-mapper.js';
 import { KeyedStarts, type StartName } from './keyed-starts.js';
-import { WAITING_CALL_GRACE_MS } from './limits.js';
+import { WAITING_CALL_GRACE_MS, YIELD_TIMEOUT_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
 import { DocumentClient } from './rest/document-client.js';
@@ -46,6 +46,7 @@ import type {
 import type * as typed from './typed/requests.js';
 import { withResult, type ProcessResult, type WithResult } from './typed/result.js';
 import type { Literal } from './typed/variables.js';
+import { waitAtMost } from './wait-at-most.js';
 import type { JobGateway, JobResultInput } from './worker/job-gateway.js';
 import type { JobWorkerOptions, PlainUnlessCalled } from './worker/job-worker-options.js';
 import { JobWorker, type CloseOptions } from './worker/job-worker.js';
@@ -407,13 +408,19 @@ export class GrevyClient implements JobGateway {
   }
 
   /**
-   * Closes the workers, which finish their jobs, and then the connection. Calls in flight still get their responses, and later
-   * calls fail with CANCELLED.
+   * Ends the job streams, closes the workers, which finish their jobs, and then the connection. Other calls in flight still get
+   * their responses, and later calls fail with CANCELLED.
    * @returns the jobs that were not finished by the deadline
    */
   async close(options?: CloseOptions): Promise<readonly messages.ActivatedJob[]> {
     this.#isClosing = true;
-    const unfinished = await Promise.all([...this.#workers].map((worker) => worker.close(options)));
+    const workers = Promise.all([...this.#workers].map((worker) => worker.close(options)));
+    const yielded = this.#channel.unreadJobs.close();
+    const deadlineMs = options?.deadlineMs;
+    await (deadlineMs === undefined
+      ? yielded
+      : waitAtMost(this.runtime, deadlineMs + YIELD_TIMEOUT_MS, yielded));
+    const unfinished = await workers;
     this.#channel.close();
     this.#rest.close();
     return unfinished.flat();

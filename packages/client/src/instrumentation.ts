@@ -4,19 +4,15 @@
  * Each `around` hook calls the given function and returns its result, so a span that the hook activates becomes the parent of the
  * spans inside.
  */
-import type { SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
+import type { RestCallName, SuspensionCallName, UserTaskCallName } from '@grevy/protocol';
 import type { StatusName } from './gateway-error.js';
 import type { ActivatedJob, ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 export type { SuspensionCallName, UserTaskCallName };
 
-/**
- * The names of the client calls that existed in version 1.0. Later calls are not added, because that would break programs that
- * handle every name exhaustively.
- * At run time, hooks may also get `UploadDocument`, `DownloadDocument`, `CreateDocumentLink`, `DeleteDocument`,
- * `CorrelateMessage`, `CorrectIncident`, `EditVariables`, and `WaitForNextStep` for each request of `client.waitForNextStep`.
- */
-export type CallName = keyof UnaryCalls | keyof ServerStreamingCalls | UserTaskCallName | SuspensionCallName;
+/** The names of the client's calls. A later version may add names. */
+export type CallName =
+  keyof UnaryCalls | keyof ServerStreamingCalls | Exclude<RestCallName, 'CancelWithOptions'>;
 
 export interface CallInfo {
   /** The name of the call, such as `CompleteJob`. */

@@ -77,8 +77,17 @@ export const BUFFER_CHECK_MS = 250;
 /** If a stream delivers a job after this many ms without jobs, the worker polls, because a backlog may have formed. */
 export const QUIET_STREAM_MS = 1_000;
 
-/** The timeout, in ms, for yielding unstarted jobs when a closing worker reaches its deadline. */
+/** How long after the deadline of `close` the unstarted jobs may take to be yielded, in ms. */
 export const YIELD_TIMEOUT_MS = 1_000;
+
+/** For how long a job is yielded again, in ms, if nobody reads it and the gateway is busy or unreachable. */
+export const UNREAD_JOB_RETRY_MS = 5_000;
+
+/**
+ * A poll or a job stream that the gateway has been asked to end is reset after this many ms without data, or if this many
+ * requests have reached gateways that do not have the call.
+ */
+export const END_CALL = { silenceMs: 3_000, attempts: 16 } as const;
 
 /** Largest delay that Node's timers keep, in ms (about 24.8 days). */
 export const MAX_TIMER_MS = 2 ** 31 - 1;

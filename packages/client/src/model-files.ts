@@ -6,6 +6,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
 import { resourceNameOfFile } from '@grevy/protocol/resource-name';
+import { lossyText } from '@grevy/protocol/text';
 import { MAX_DEPLOYED_FILES } from './limits.js';
 
 export interface ModelFile {
@@ -86,7 +87,7 @@ async function modelsIn(folder: string): Promise<readonly string[]> {
 async function linkedNames(models: readonly string[]): Promise<ReadonlySet<string>> {
   const names = new Set<string>();
   for (const path of models.filter((model) => /\.bpmn$/i.test(model))) {
-    const xml = await readFile(path, 'utf8').catch(() => '');
+    const xml = await readFile(path).then(lossyText, () => '');
     for (const [, , name = ''] of xml.matchAll(/\sresourceId\s*=\s*(["'])(.*?)\1/g))
       names.add(name.replace(/&(?:amp|#(\d\d));/g, (_, code = '38') => String.fromCharCode(Number(code))));
   }

@@ -8,7 +8,7 @@ export const PLATFORM_RUNTIME: Runtime = {
   now: () => Date.now(),
   monotonicMs: () => performance.now(),
   after(delayMs, callback) {
-    const timer = setTimeout(callback, Math.min(delayMs, MAX_TIMER_MS));
+    const timer = setTimeout(callback, timerDelay(delayMs));
     return { cancel: () => clearTimeout(timer) };
   },
   defer(callback) {
@@ -21,7 +21,12 @@ export const PLATFORM_RUNTIME: Runtime = {
 export const BACKGROUND_RUNTIME: Runtime = {
   ...PLATFORM_RUNTIME,
   after(delayMs, callback) {
-    const timer = setTimeout(callback, Math.min(delayMs, MAX_TIMER_MS)).unref();
+    const timer = setTimeout(callback, timerDelay(delayMs)).unref();
     return { cancel: () => clearTimeout(timer) };
   },
 };
+
+/** Limits a delay to those that a timer takes. With any other, Node.js prints a warning and fires at once. */
+export function timerDelay(delayMs: number): number {
+  return Math.max(0, Math.min(delayMs, MAX_TIMER_MS));
+}

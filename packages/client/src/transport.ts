@@ -3,14 +3,7 @@
  *
  * Requests and responses are in the client's form. A transport does not handle credentials, retries or hooks.
  */
-import type {
-  RestCallName,
-  RestCalls,
-  SuspensionCall,
-  SuspensionCallName,
-  UserTaskCall,
-  UserTaskCallName,
-} from '@grevy/protocol';
+import type { RestCallName, RestCalls } from '@grevy/protocol';
 import type { ServerStreamingCalls, UnaryCalls } from '@grevy/protocol/gateway-messages/client';
 
 /** One attempt to make a call. */
@@ -50,12 +43,6 @@ export interface Transport {
   readonly restCall?:
     | (<N extends RestCallName>(name: N, request: RestCalls[N], attempt: Attempt) => Promise<object>)
     | undefined;
-  /** Makes the user task calls in transports that were written for Grevy 1.0, which have no `restCall`. */
-  readonly userTask?:
-    ((name: UserTaskCallName, request: UserTaskCall, attempt: Attempt) => Promise<object>) | undefined;
-  /** Replaces `restCall` for suspending and resuming a process instance, in transports that were written for 1.0. */
-  readonly suspension?:
-    ((name: SuspensionCallName, request: SuspensionCall, attempt: Attempt) => Promise<unknown>) | undefined;
   /** Closes the transport. Calls in flight still get their responses, and no new call may follow. */
   close(): void;
 }

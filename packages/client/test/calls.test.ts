@@ -126,11 +126,11 @@ it.each([
 const [REFUSED, BUSY, DOWN] = ['UNAUTHENTICATED', 'RESOURCE_EXHAUSTED', 'UNAVAILABLE'].map(errorOf);
 const BROKEN = Object.assign(new Error('No'), { code: 'UNAVAILABLE' });
 it.each([
-  ['once', [[REFUSED], [1]], [1]],
+  ['once', [[REFUSED], [{ key: '1' }]], [{ key: '1' }]],
   ['not after an error of its own', [[BROKEN]], [BROKEN]],
   ['not if there are none', [[DOWN]], [DOWN]],
   ['not twice', [[REFUSED], [REFUSED]], [REFUSED]],
-  ['not after a response', [[1, REFUSED]], [1, REFUSED]],
+  ['not after a response', [[{ key: '1' }, REFUSED]], [{ key: '1' }, REFUSED]],
 ])('opens a stream with new credentials %s', async (_, attempts, expected) => {
   const [seen, onEnd] = [[], vi.fn()];
   const { client } = clientOf(
@@ -217,10 +217,14 @@ it('gives its workers the defaults, sees their reports, and returns their unfini
   const jobs = [{ key: '1' }, { key: '2' }];
   const workerDefaults = { name: 'till', maxJobsActive: 9 };
   const { client, sent } = clientOf({ tenantId: undefined, environment: {}, workerDefaults }, [[{ jobs }]]);
-  const handler = ({ key }) =>
-    key === '1' ? client.completeJob({ jobKey: key }) : new Promise(() => undefined);
-  client.openWorker({ type: 'pay', maxJobsActive: 2, handler });
-  expect([await client.close({ deadlineMs: 0 }), warn.mock.calls]).toEqual([[{ key: '2' }], []]);
+  const closed = new Promise((resolve) => {
+    const handler = ({ key }) =>
+      key === '1'
+        ? client.completeJob({ jobKey: key })
+        : new Promise(() => resolve(client.close({ deadlineMs: 0 })));
+    client.openWorker({ type: 'pay', maxJobsActive: 2, handler });
+  });
+  expect([await closed, warn.mock.calls]).toEqual([[{ key: '2' }], []]);
   expect(sent.map(({ request }) => request)).toStrictEqual([
     { type: 'pay', worker: 'till', timeout: 300_000, maxJobsToActivate: 2, requestTimeout: 10_000 },
     { jobKey: '1', variables: '{}' },

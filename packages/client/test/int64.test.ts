@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { int64Halves, int64Text } from '../src/int64.js';
 
@@ -6,8 +6,8 @@ const valueOf = ({ low, high }: { low: number; high: number }): bigint =>
   (BigInt(high) << 32n) | BigInt(low >>> 0);
 
 describe('64-bit integers of requests', () => {
-  it('keep every digit, as text and as bigint', () => {
-    fc.assert(
+  it('keep every digit, as text and as bigint', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }), (integer) => {
         expect(valueOf(int64Halves(integer, 'key', false))).toBe(integer);
         expect(int64Halves(String(integer), 'key', false)).toEqual(int64Halves(integer, 'key', false));
@@ -30,11 +30,11 @@ describe('64-bit integers of requests', () => {
 });
 
 describe('64-bit integers of answers', () => {
-  it('keep every digit, zeros in the middle too', () => {
+  it('keep every digit, zeros in the middle too', async () => {
     const any = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n });
     const exact = fc.bigInt({ min: 0n, max: 2n ** 53n });
     const edges = [10n ** 8n - 1n, 10n ** 8n, 10n ** 8n + 1n, 9n * 10n ** 15n - 1n, 2n ** 53n - 1n];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(any, exact), (integer) => {
         expect(int64Text(int64Halves(integer, 'key', false), false)).toBe(String(integer));
       }),

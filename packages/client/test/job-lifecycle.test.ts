@@ -554,7 +554,7 @@ describe('a stream', () => {
     [errorOf('UNAVAILABLE'), 200, 200, 2],
     [errorOf('UNAVAILABLE'), 5000, 100, 2],
     [errorOf('DEADLINE_EXCEEDED'), 200, 100, 1],
-    [errorOf('UNAUTHENTICATED', 'The token of this stream has expired'), 200, 100, 1],
+    [errorOf('UNAUTHENTICATED', 'The bearer token of this stream has expired'), 200, 100, 1],
     [errorOf('UNAUTHENTICATED'), 200, 200, 2],
   ])(
     'that ends again with %s after %i ms is reopened after %i ms',

@@ -54,6 +54,7 @@ it.each([
       force: true,
       otherIncidentKeys: ['9'],
       reportResult: true,
+      refreshCopies: true,
     },
     () =>
       client.correctIncident({
@@ -67,7 +68,7 @@ it.each([
   ],
   [
     'POST /v2/grevy/element-instances/7/variable-edits',
-    { edits: [{ path: 'a[1]', unset: true, expected: 5 }] },
+    { edits: [{ path: 'a[1]', unset: true, expected: 5 }], refreshCopies: true },
     () =>
       client.editVariables({ elementInstanceKey: '7', edits: [{ path: 'a[1]', unset: true, expected: 5n }] }),
     { a: 1 },
@@ -270,26 +271,20 @@ it.each([
   );
 });
 
-it('prefers an address to its transport, and there the members of 1.0', async () => {
-  const [transport, callEnded] = [{ userTask: vi.fn(), restCall: vi.fn() }, vi.fn()];
+it('prefers an address to its transport', async () => {
+  const [transport, callEnded] = [{ restCall: vi.fn() }, vi.fn()];
   await new GrevyClient({ transport, restAddress }).userTasks.get(TASK);
   await new GrevyClient({ restAddress }).userTasks.get(TASK);
   const local = new GrevyClient({ transport, metrics: { callEnded } });
   await local.userTasks.complete({ userTaskKey: -1, variables: '' });
   await local.suspendProcessInstance({ processInstanceKey: -1 });
   await local.cancelProcessInstance({ processInstanceKey: 7, skipListeners: true });
-  expect(
-    [...transport.userTask.mock.calls, ...transport.restCall.mock.calls].map((call) => call.slice(0, 2)),
-  ).toEqual([
+  expect(transport.restCall.mock.calls.map((call) => call.slice(0, 2))).toEqual([
     ['CompleteUserTask', { userTaskKey: '-1', body: '{"variables":{},"action":null}' }],
     ['SuspendProcessInstance', { processInstanceKey: '-1', includeCalledInstances: false }],
     ['CancelWithOptions', { processInstanceKey: '7', skipListeners: true }],
   ]);
-  expect([requests.length, transport.userTask.mock.calls.length, callEnded.mock.lastCall[0].call]).toEqual([
-    2,
-    1,
-    'CancelProcessInstance',
-  ]);
+  expect([requests.length, callEnded.mock.lastCall[0].call]).toEqual([2, 'CancelProcessInstance']);
 });
 
 it('uploads a document without an instance, and ignores the body of the response to a deletion', async () => {

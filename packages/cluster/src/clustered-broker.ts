@@ -15,6 +15,7 @@ import { openReplica, type ReplicaDependencies } from './replicas/open-replica.j
 import { ClockSkewMonitor } from './roles/clock-skew-monitor.js';
 import { FullDisk } from './roles/full-disk.js';
 import { rebalance } from './roles/membership.js';
+import type { NodeHeartbeat } from './roles/node-heartbeat.js';
 import { ReplicaSet } from './roles/replica-set.js';
 import type { ReplicaThreads } from './threads/replica-threads.js';
 
@@ -34,6 +35,7 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
    * has to probe continuously.
    */
   readonly hasAlerts: boolean;
+  readonly route?: NodeHeartbeat['route'];
   /** The threads for replicas. If this is undefined, replicas run on the broker's thread. */
   readonly threads?: ReplicaThreads | undefined;
 }
@@ -80,7 +82,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     joined(own) {
       channels.accept(own.serve);
       bus.joined(own.bus);
-      const identity = { nodeId, version, host, port, shape };
+      const identity = { nodeId, version, host, port, shape, route: options.route };
       const { electionTimeoutMs } = leadership;
       const membership = presence.join(
         {

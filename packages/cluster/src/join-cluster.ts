@@ -7,6 +7,7 @@ import { clusteredBroker } from './clustered-broker.js';
 import { logMembership } from './configuration/log-membership.js';
 import type { JoinedCluster } from './joined-cluster.js';
 import type { JoiningBroker } from './joining-broker.js';
+import { advertisedAddress } from './nats/server-configuration.js';
 import { openCluster } from './open-cluster.js';
 import { activePartitionsOf, isolatedRestoreId, partitionsToOpen } from '@grevy/scaling';
 import { NodeIds } from './roles/node-ids.js';
@@ -71,7 +72,11 @@ export async function joinCluster(settings: ClusterSettings, broker: JoiningBrok
     });
   }
   const hasAlerts = cluster.server !== undefined;
-  const joined = clusteredBroker({ cluster, settings, broker, member, mayJoin, hasAlerts, threads });
+  const route = cluster.server && {
+    advertised: advertisedAddress(settings),
+    port: settings.internalApi.port,
+  };
+  const joined = clusteredBroker({ cluster, settings, broker, member, mayJoin, hasAlerts, route, threads });
   return {
     ...joined,
     documents: cluster.documents,

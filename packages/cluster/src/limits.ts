@@ -137,6 +137,9 @@ export const COMPACTION_SLICE_BYTES = 32 * 1024 * 1024;
 /** How often the leader checks whether the log can be compacted. The setting `snapshotPeriod` overrides it. */
 export const COMPACTION_PERIOD_MS = 60_000;
 
+/** A periodic compaction keeps the records of this time, or of a shorter period. It is twice the default deadline of a request. */
+export const KEPT_LOG_MS = 30_000;
+
 /** How long the log keeps records for a silent replica. After that, the replica has to catch up from a snapshot. */
 export const ABSENT_REPLICA_MS = 3_600_000;
 
@@ -448,10 +451,10 @@ export const NATS_SERVER_CORE_SHARE = 0.5;
 
 /**
  * How late Linux may wake the sleeping threads of `nats-server` (timer slack). Without slack, Go's monitor thread wakes so often
- * that it uses a tenth of a lightly loaded cluster's CPU time. With slack, Go takes longer to reuse a processor that a disk sync
- * has blocked. So slack is used only if there are at least `minProcessors` processors.
+ * that it uses 4 to 7% of a cluster's CPU time. With slack, Go takes longer to reuse a processor that a disk sync
+ * has blocked. So slack is used only with one processor for each replica, which may be syncing, and `spareProcessors` more.
  */
-export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, minProcessors: 2 } as const;
+export const NATS_SERVER_TIMER_SLACK = { slackMs: 5, spareProcessors: 2 } as const;
 
 /** How far the heap of `nats-server` may grow between two collections, unless `GOGC` is set. Go's default is 100. */
 export const NATS_SERVER_HEAP_GROWTH_PERCENT = 30;
@@ -551,3 +554,24 @@ export const REPAIR_RETRY_MS = 2000;
 
 /** How often the TLS files of the cluster port are checked for changes, in ms. */
 export const CERTIFICATE_CHECK_PERIOD_MS = 5_000;
+
+/**
+ * How much longer than usual a new leader waits before it times out jobs. A worker may have finished its job while there was no
+ * leader, and the gateway needs this time to bring the completion.
+ */
+export const JOB_TIMEOUT_GRACE_MS = 3000;
+
+/** How long a gateway tries to find and to yield the jobs that were lost on their way to it. They then wait for their timeout. */
+export const LOST_JOBS_MS = 60_000;
+
+/** The least number of pushed jobs of each partition whose arrival a gateway remembers. */
+export const REMEMBERED_PUSHES = 20_000;
+
+/**
+ * A gateway looks for lost pushes from the position that their leader announced this many heartbeats before the loss. That is
+ * longer than it takes to notice a lost message.
+ */
+export const LOST_PUSHES_HEARTBEATS = 16;
+
+/** The most processes for which a broker remembers the number of their newest channel. */
+export const MAX_REMEMBERED_MEMBERS = 10_000;

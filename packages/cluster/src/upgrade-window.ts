@@ -1,6 +1,6 @@
 /**
  * Finds the running brokers that are too old for a rolling upgrade to this version. Such an upgrade may start only from the
- * previous minor version (ADR 107).
+ * previous release (ADR 107).
  */
 import type { BrokerLogger } from '@grevy/broker';
 import { FEATURE_LEVELS, PREVIOUS_RELEASE, type Runtime } from '@grevy/protocol';
@@ -65,7 +65,7 @@ export class UpgradeWindow {
 function skippedVersionMessage(nodeId: number): string {
   const { version } = PREVIOUS_RELEASE;
   return (
-    `Broker ${nodeId} runs a version of Grevy before ${version}, and a rolling upgrade cannot skip a minor version. ` +
-    `Upgrade all brokers and gateways to ${version} first, or stop all of them and then start them with this version.`
+    `Broker ${nodeId} runs a version of Grevy before ${version}, and a rolling upgrade to this version can start only from ${version}. ` +
+    `Upgrade all brokers and gateways to that version first, or stop all of them and then start them with this version.`
   );
 }

@@ -1,37 +1,30 @@
-// A cluster uses a feature only when every broker has announced that it can read it.
-import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+// A cluster uses the features of this version only when every broker has announced that it can read them (ADR 107).
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { ClusterFeatureLevel } from '../src/roles/cluster-feature-level.js';
 
-const shapeOf = (clusterSize) => ({ clusterSize, partitionsCount: 1, replicationFactor: 1 });
+const [OLD, NEW] = [PREVIOUS_RELEASE.featureLevel, LATEST_FEATURE_LEVEL];
+const BROKERS = [0, 1, 2];
 
-it('stays at the initial level while a broker has not been heard, or announces none', () => {
-  const cluster = new ClusterFeatureLevel(0, { shape: shapeOf(3) });
-
-  cluster.announced(1, LATEST_FEATURE_LEVEL);
-  cluster.announced(3, LATEST_FEATURE_LEVEL);
-  expect(cluster.level).toBe(FEATURE_LEVELS.INITIAL);
-  cluster.announced(2, undefined);
-  expect(cluster.level).toBe(FEATURE_LEVELS.INITIAL);
-  cluster.announced(2, LATEST_FEATURE_LEVEL);
-  expect(cluster.level).toBe(LATEST_FEATURE_LEVEL);
+const heartbeat = (nodeId, featureLevel, stored?, member = 'first') => ({
+  ...{ nodeId, member, featureLevel },
+  partitions: [{ featureLevel: stored }],
 });
 
-it('counts the brokers of the newest configuration, whose ids may have gaps', () => {
-  const cluster = new ClusterFeatureLevel(0, { shape: shapeOf(3) });
-  cluster.announced(5, LATEST_FEATURE_LEVEL);
+it.each([
+  ['no broker has been heard', [], OLD],
+  ['a broker has not been heard', [heartbeat(0, NEW, OLD), heartbeat(1, NEW), heartbeat(3, NEW)], OLD],
+  ['a broker is older', [heartbeat(0, NEW), heartbeat(1, NEW), heartbeat(2, OLD)], OLD],
+  ['a broker is too old to take part', [heartbeat(0, NEW), heartbeat(1, NEW), heartbeat(2, undefined)], OLD],
+  ['all are upgraded', BROKERS.map((nodeId) => heartbeat(nodeId, NEW)), NEW],
+  ['all are newer than this one', BROKERS.map((nodeId) => heartbeat(nodeId, NEW + 1)), NEW],
+  ['a partition has stored it, and two brokers are down', [heartbeat(0, NEW, NEW)], NEW],
+  ['that leader has stepped down', [heartbeat(0, NEW, NEW), heartbeat(0, NEW)], NEW],
+  ['its broker was restored', [heartbeat(0, NEW, NEW), heartbeat(0, NEW, OLD, 'second')], OLD],
+  ['a broker was rolled back too late', [heartbeat(0, NEW, NEW), heartbeat(1, OLD)], OLD],
+])('gives the level that all can read when %s', (_, heartbeats, level) => {
+  const cluster = new ClusterFeatureLevel();
+  for (const each of heartbeats) cluster.heard(each);
 
-  cluster.configured({ shape: shapeOf(2), layout: { version: 9, brokerIds: [0, 5] } });
-  cluster.configured({ shape: shapeOf(3), layout: { version: 8, brokerIds: [0, 1, 5] } });
-  cluster.announced(1, undefined);
-
-  expect(cluster.level).toBe(LATEST_FEATURE_LEVEL);
-});
-
-it('does not go beyond the level of this broker', () => {
-  const cluster = new ClusterFeatureLevel(0, { shape: shapeOf(2) });
-
-  cluster.announced(1, LATEST_FEATURE_LEVEL + 1);
-
-  expect(cluster.level).toBe(LATEST_FEATURE_LEVEL);
+  expect(cluster.readableBy(BROKERS)).toBe(level);
 });

@@ -116,7 +116,7 @@ describe.skipIf(NATS_SERVER === undefined)('a broker that was killed', () => {
     await writeFile(program, '#!/bin/sh\necho nats-server: v2.9.10\n', { mode: 0o755 });
     await expect(cluster.start(0, program)).rejects.toThrow(/can lose acknowledged records: use 2.15/);
     await expect(cluster.start(0, `${program}-missing`)).rejects.toThrow(
-      /does not start.*nats-io\/nats-server\/releases/,
+      /does not start.*grevy nats install/,
     );
     await cluster.destroy();
   });

@@ -141,7 +141,7 @@ describe('a broker on an external NATS', () => {
 
   it.each([
     [
-      'cannot skip a minor version',
+      'can start only from',
       { nodeId: 2 },
       ({ channel }) => runtime.after(2, () => sendHeartbeat(channel, 0, { featureLevel: 1 })),
     ],

@@ -27,7 +27,13 @@ import { Membership } from '../src/roles/membership.js';
 
 const waiting = useFakeClock();
 const { runtime } = waiting;
-const SETTINGS = { ...SHAPE, clusterName: 'c', nodeId: 0, internalApi: { host: 'h', port: 1 } };
+const SETTINGS = {
+  ...SHAPE,
+  clusterName: 'c',
+  nodeId: 0,
+  internalApi: { host: 'h', port: 1 },
+  initialContactPoints: ['h:2'],
+};
 const SECOND = { ...FIRST, version: 2 };
 const withoutLeader = (subject: string) => (subject.startsWith('MSG.GET') ? refusal(503, 10008) : undefined);
 const knowing = (configuration = FIRST) => ConfigurationFile.open(undefined, configuration);
@@ -104,6 +110,21 @@ describe('admission', () => {
       expect(announced.filter(({ member }) => member !== 'm1')).toEqual([
         { nodeId, member: expect.any(String), address: 'a:2', shape: SHAPE, isWaiting: false, ...shown },
       ]);
+    },
+  );
+
+  it.each([[[]], [['h:2']]])(
+    'names the setting only if it waits without contact points: %j',
+    async (points) => {
+      const onWaiting = vi.fn();
+      const settings = { ...SETTINGS, initialContactPoints: points };
+      const options = { settings, record: {}, known: await knowing(), connection: new MockNats() };
+
+      await outcomeAfter(30_000, new Admission({ ...options, waiting: { ...waiting, onWaiting } }).decide());
+
+      const [reason] = onWaiting.mock.lastCall;
+      expect(reason).toContain('broker 1 does not respond');
+      expect(reason.includes('initialContactPoints is empty')).toBe(points.length === 0);
     },
   );
 

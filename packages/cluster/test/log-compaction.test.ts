@@ -1,7 +1,8 @@
 /** What of a shared log may go: a unit test of the rule, and of the order in which things become durable. */
 import { Transfers } from '@grevy/broker';
 import { LOG_START, type LogCursor, type PartitionLog } from '@grevy/log';
-import { drive, SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
+import { KEPT_LOG_MS } from '../src/limits.js';
+import { drive, sleep, SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
 import { MemoryCheckpoints } from '@grevy/store';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { SnapshotPeers } from '../src/replicas/snapshot-peers.js';
@@ -233,6 +234,7 @@ describe('a leader that shortens the log', () => {
       peers,
       transfers: new Transfers(SYSTEM_RUNTIME, { info: ignore }),
       neededPosition: () => needed,
+      lastPosition: () => Infinity,
       periodMs: 3_600_000,
       compactionBytes: MEGABYTE,
       runtime: SYSTEM_RUNTIME,
@@ -244,6 +246,25 @@ describe('a leader that shortens the log', () => {
   test('given nobody needs more, then the log goes up to the snapshot, after that was stored', async () => {
     await (await compactionOf()).now();
     expect(steps).toEqual(['checkpoint', 'snapshot 90 state', 'compact 91']);
+  });
+
+  test('given a periodic compaction, then it keeps the newest records, in which a lost response may be', async () => {
+    const runtime = new VirtualRuntime();
+    // The log grows by one record a second, and has reached the snapshot's position when the compaction is due.
+    const lastPosition = () => Math.floor(runtime.monotonicMs() / 1000);
+    const compaction = await compactionOf({
+      runtime,
+      lastPosition,
+      nodeId: 0,
+      periodMs: 90_000,
+      compactionBytes: 0,
+    });
+    while (!steps.some((step) => step.startsWith('compact')))
+      await drive(runtime, sleep(runtime, 1000), 2000);
+    compaction.stop();
+
+    const keptPosition = Number(steps.at(-1).split(' ')[1]);
+    expect(lastPosition() - keptPosition).toBeGreaterThanOrEqual(KEPT_LOG_MS / 1000 - 1);
   });
 
   test.each([
@@ -331,6 +352,7 @@ describe('a leader that shortens the log', () => {
       .mockRejectedValueOnce(new Error('no leader'))
       .mockResolvedValueOnce({ bytes: 0, firstEntry: 1, lastEntry: 1 });
     const compaction = await compactionOf({ runtime, logSize, logger: { warn }, nodeId: 1, periodMs: 100 });
+    runtime.advance(0);
     expect(runtime.nextInMs).toBeGreaterThan(100);
     await drive(runtime, new Promise((resolve) => runtime.after(1000, resolve)));
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.anything(), expect.stringContaining('no leader'));

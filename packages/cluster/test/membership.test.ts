@@ -1,4 +1,5 @@
 // What brokers tell each other in their heartbeats, and how often (ADR 35).
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { initialConfiguration, KnownConfiguration } from '@grevy/scaling';
 import { expect, it, vi } from 'vitest';
@@ -96,11 +97,12 @@ it.each([
 
 it('repeats its own last fitness while it is blocked, and learns the feature level of others', () => {
   const { membership, hear, sent } = join({ fitness: vi.fn().mockReturnValueOnce(FITNESS) });
-  hear({ fitness: { ...FITNESS, syncMs: 900 }, featureLevel: 6 });
+  hear({ fitness: { ...FITNESS, syncMs: 900 }, featureLevel: LATEST_FEATURE_LEVEL });
   membership.repeatHeartbeat();
-  expect([sent[1].fitness, membership.clusterFeatureLevel]).toEqual([FITNESS, 6]);
-  hear({ nodeId: 2, featureLevel: 5, layout: { version: 2, brokerIds: [0, 1, 2], routing: {} } });
-  expect(membership.clusterFeatureLevel).toBe(5);
+  expect([sent[1].fitness, membership.clusterFeatureLevel]).toEqual([FITNESS, LATEST_FEATURE_LEVEL]);
+  const { featureLevel } = PREVIOUS_RELEASE;
+  hear({ nodeId: 2, featureLevel, layout: { version: 2, brokerIds: [0, 1, 2], routing: {} } });
+  expect(membership.clusterFeatureLevel).toBe(featureLevel);
 });
 
 it('on a thread, reports its replicas to the broker and sends no heartbeats', () => {

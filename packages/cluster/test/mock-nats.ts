@@ -126,6 +126,7 @@ export function useFakeClock() {
   const runtime = {
     now: () => Date.now(),
     monotonicMs: () => Date.now(),
+    random: () => 0.5,
     after(ms: number, task: () => void) {
       const timer = setTimeout(task, ms);
       return { cancel: () => clearTimeout(timer) };

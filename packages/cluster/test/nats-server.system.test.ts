@@ -1,8 +1,9 @@
+import { availableParallelism } from 'node:os';
 import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { SYSTEM_RUNTIME, usableCores } from '@grevy/runtime';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
 import { expect, onTestFinished, test, vi } from 'vitest';
@@ -14,7 +15,7 @@ const SLACK_FILE = '/proc/self/timerslack_ns';
 const ownSlack = () => (existsSync(SLACK_FILE) ? readFileSync(SLACK_FILE, 'utf8').trim() : '');
 const OWN_SLACK = ownSlack();
 const SERVER_SLACK = OWN_SLACK && '5000000';
-const PROCESSORS = Math.max(Math.ceil(usableCores() / 2), OWN_SLACK ? 2 : 1);
+const PROCESSORS = Math.max(Math.ceil(availableParallelism() / 2), OWN_SLACK ? 5 : 1);
 
 /** Reports the limits and the timer slack that it was given, and waits. */
 const MOCK_SERVER = `#!/bin/sh
@@ -32,7 +33,7 @@ async function start(directory: string, natsServer: string | undefined, guard?) 
     directory,
     natsServer,
   };
-  const role = { name: 'broker-0', tags: [], hasStreams: true, brokers: 1 };
+  const role = { name: 'broker-0', tags: ['a', 'b', 'c'], hasStreams: true, brokers: 1 };
   const server = await NatsServer.start(
     settings,
     role,
@@ -47,12 +48,12 @@ async function start(directory: string, natsServer: string | undefined, guard?) 
 
 test.each([
   [
-    'half of the cores, memory limits and a timer slack',
+    'a processor for each replica and two more, memory limits and a timer slack',
     undefined,
     `${PROCESSORS} \\d+MiB 30 ${SERVER_SLACK}`,
   ],
   ['the limits that the operator has set', '77', `77 77 77 ${SERVER_SLACK}`],
-  ['no timer slack if the operator gives it one processor', '1', `1 1 1 ${OWN_SLACK}`],
+  ['no timer slack if the operator gives it fewer processors', '4', `4 4 4 ${OWN_SLACK}`],
 ])('nats-server gets %s', async (_, given, expected) => {
   const directory = directoryWith();
   const natsServer = join(directory, 'mock');

@@ -7,7 +7,7 @@ import { StreamStore } from '../src/integrity/stream-store.js';
 import { RESTART_PAUSES_MS, STOP_TIMEOUT_MS } from '../src/limits.js';
 import { NatsServer } from '../src/nats/nats-server.js';
 import { refuseOtherNode } from '../src/nats/same-node.js';
-import { findServerProgram } from '../src/nats/server-program.js';
+import { cachedProgram, findServerProgram, PINNED_VERSION } from '../src/nats/server-program.js';
 import { onlyPassword } from '../src/secret/route-passwords.js';
 import { outcomeAfter, pass, useFakeClock } from './mock-nats.js';
 import { directoryWith, put } from '@grevy/test-support/mocks/temporary-files';
@@ -49,8 +49,13 @@ it.each([
   [{ 'nats-server': '2.15.0', 'grevy-nats-server': '3.0.0' }, undefined, /^grevy-nats-server$/],
   [{ 'nats-server': '2.15.0', 'grevy-nats-server': '2.14.9' }, undefined, /2.14.9, which can lose/],
   [{ 'nats-server': '2.15.0' }, 'mine', /at mine does not start: ENOENT/],
-  [{}, undefined, /none was found/],
-])('with %j and the setting %s, the search for the program gives %s', async (versions, path, outcome) => {
+  [{}, undefined, /none was found. Run "grevy nats install"/],
+  [{ [cachedProgram()]: PINNED_VERSION }, undefined, /grevy.nats-server-2\.15\.\d+.nats-server$/],
+  [{ [cachedProgram()]: PINNED_VERSION, 'nats-server': '2.15.0' }, undefined, /^nats-server$/],
+  [{ [cachedProgram()]: PINNED_VERSION, 'nats-server': '2.9.10' }, undefined, /.nats-server$/],
+  [{ [cachedProgram()]: PINNED_VERSION, mine: '2.9.10' }, 'mine', /2.9.10, which can lose/],
+  [{ [cachedProgram()]: '2.14.0' }, undefined, /none was found/],
+])('searches the setting, the PATH and the cache for the program (%#)', async (versions, path, outcome) => {
   install(versions);
   expect(await outcomeAfter(0, findServerProgram(path))).toMatch(outcome);
 });

@@ -184,3 +184,19 @@ test('given an exporter that lags by more than it may, then it is given up once,
   await expect.poll(() => runtime.advance(1000).then(() => exporting.ownPosition), POLLING).toBe(Infinity);
   expect(errors).toEqual([expect.stringContaining('is disabled')]);
 }, 20_000);
+
+test('given a leader that lacks the exporter of its predecessor, then the log is kept until it hears of the removal', async () => {
+  await writeRecords(20);
+  const sharedPositions = new MemoryPositionStore();
+  await sharedPositions.save(new Map([['audit', { position: 5, metadata: undefined }]]));
+  await open({ exporters: [], sharedPositions });
+  const remove = () => exporting.operateExporter({ kind: 'remove-exporter', exporterId: 'audit' });
+  await remove();
+
+  exporting.leads(true);
+  await expect.poll(() => exporting.sharedPosition, POLLING).toBe(5);
+  expect(exporting.status().missing).toMatchObject([{ id: 'audit' }]);
+  await remove();
+
+  expect([exporting.sharedPosition, (await sharedPositions.load()).size]).toEqual([Infinity, 0]);
+});

@@ -1,4 +1,4 @@
-// A rolling upgrade cannot skip a minor version (ADR 107).
+// A rolling upgrade starts only from the previous release (ADR 107).
 import { setImmediate } from 'node:timers/promises';
 import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';

@@ -1,5 +1,6 @@
 /** Separates the given settings into known and unknown ones, and decides which source's value wins. */
-import { Configuration, type GivenLeaf, type GivenTree, type GivenValue } from './configuration.js';
+import { Configuration, type GivenValue } from './configuration.js';
+import { GivenTree } from './given-tree.js';
 import { locate } from './known-paths.js';
 import { MASK, SECRET_NAME } from './report/effective-settings.js';
 import type { IgnoredSetting } from './report/notices.js';
@@ -8,7 +9,7 @@ import { OF_STANDALONE_GATEWAY } from './settings/unified-names.js';
 import { nameOf, originText, type GivenSetting, type Origin } from './sources/given-setting.js';
 import { flatName } from './sources/spelling.js';
 import { isOn, ValueFailure } from './values/raw-value.js';
-import { leavesOf, relaxed, withLeaf } from './values/setting-tree.js';
+import { leavesOf } from './values/setting-tree.js';
 
 const STANDALONE_GATEWAY = SETTINGS['zeebe.standalone.gateway'];
 
@@ -67,18 +68,9 @@ export class CollectedSettings {
   }
 
   #addLeaf(setting: AnySetting, below: readonly string[], raw: GivenSetting['raw'], origin: Origin): void {
-    const { content = {}, origins = [], written = [] } = this.#trees.get(setting) ?? {};
-    const name = below.join('.');
-    // An environment variable cannot express case or dashes, so it overrides every spelling of the name.
-    const isOverridden = (leaf: GivenLeaf) =>
-      leaf.name === name || (origin.kind === 'environment' && relaxed(leaf.name) === relaxed(name));
-    this.#trees.set(setting, {
-      content: withLeaf(content, below, raw),
-      origins: new Map([...origins, [name.toLowerCase(), origin]]),
-      written: written.some(isOverridden)
-        ? written.map((leaf) => (isOverridden(leaf) ? { name: leaf.name, raw, origin } : leaf))
-        : [...written, { name, raw, origin }],
-    });
+    const tree = this.#trees.get(setting) ?? new GivenTree();
+    tree.add(below, raw, origin);
+    this.#trees.set(setting, tree);
   }
 
   invalidValues(): string[] {

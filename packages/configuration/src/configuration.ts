@@ -1,4 +1,5 @@
 /** The effective configuration. Later sources override earlier ones, and all sources override the defaults. */
+import type { GivenLeaf, GivenTree } from './given-tree.js';
 import { leavesOf, type SettingTree, type TreeSetting } from './values/setting-tree.js';
 import type { RawValue } from './values/raw-value.js';
 import type { Setting } from './values/setting.js';
@@ -14,15 +15,6 @@ export interface GivenValue {
    */
   readonly unified?: { readonly name: string; readonly older: GivenValue | undefined } | undefined;
 }
-
-export interface GivenTree {
-  readonly content: SettingTree;
-  /** Where each value of the nested setting was configured, keyed by the value's dotted path in lower case. */
-  readonly origins: ReadonlyMap<string, Origin>;
-  readonly written: readonly GivenLeaf[];
-}
-
-export type GivenLeaf = GivenValue & { readonly name: string };
 
 export class Configuration {
   constructor(
@@ -52,7 +44,7 @@ export class Configuration {
    * and `a.b`.
    */
   writtenLeaves(setting: TreeSetting): readonly GivenLeaf[] {
-    return this.trees.get(setting)?.written ?? [];
+    return [...(this.trees.get(setting)?.written.values() ?? [])];
   }
 
   /** Returns the individual values that are configured below a tree setting's prefix, each with its source. */

@@ -8,6 +8,7 @@ import { emptySecretNotices } from './report/empty-secrets.js';
 import { noticesOf } from './report/notices.js';
 import { RULES } from './rules.js';
 import { settingsOfEnvironment, type Environment } from './sources/environment-variables.js';
+import { conflictsOf } from './sources/file-conflicts.js';
 import { settingsOfFlags, type Flags } from './sources/flags.js';
 import { activeProfiles, isUnconditional, settingsOfProfiles } from './sources/profiles.js';
 import { readSettingsFile } from './sources/settings-file.js';
@@ -16,8 +17,8 @@ import { documentsOfYaml } from './sources/yaml-file.js';
 import { SettingsJudge } from './unsupported/judge-settings.js';
 
 export interface ConfigurationSources {
-  /** Path of a YAML file, if there is one. */
-  readonly file?: string | undefined;
+  /** The path of a YAML file, or the paths of several, which are merged. */
+  readonly file?: string | readonly string[] | undefined;
   /**
    * The directories in which Spring would look for further configuration files. The settings in those files are not applied, but
    * an unsupported one may prevent the server from starting.
@@ -74,13 +75,27 @@ export function readConfiguration(sources: ConfigurationSources): ReadConfigurat
 /**
  * Returns the settings that apply, the settings of sources that are not applied, and the active profiles, which select among YAML
  * documents.
+ * @throws ConfigurationError if a file cannot be read, or if two files contradict each other
  */
-export function settingsOf({ file, directories = [], environment = {}, flags = {} }: ConfigurationSources) {
-  const documents = file === undefined ? [] : documentsOfYaml(readSettingsFile(file), file, environment);
+export function settingsOf({
+  file = [],
+  directories = [],
+  environment = {},
+  flags = {},
+}: ConfigurationSources) {
+  const files = [file].flat();
+  const documents = files.map((each) => documentsOfYaml(readSettingsFile(each), each, environment));
   const variables = settingsOfEnvironment(environment);
   const java = settingsOfJavaVariables(environment);
-  const profiles = activeProfiles([...documents.filter(isUnconditional).flat(), ...variables, ...java]);
-  const given = [...settingsOfProfiles(documents, profiles), ...variables, ...settingsOfFlags(flags)];
-  const further = settingsOfFurtherFiles({ file, directories, settings: [...given, ...java], profiles });
+  const profiles = activeProfiles([
+    ...documents.flat().filter(isUnconditional).flat(),
+    ...variables,
+    ...java,
+  ]);
+  const ofFiles = documents.map((ofFile) => settingsOfProfiles(ofFile, profiles));
+  const conflicts = conflictsOf(ofFiles);
+  if (conflicts.length > 0) throw new ConfigurationError(conflicts);
+  const given = [...ofFiles.flat(), ...variables, ...settingsOfFlags(flags)];
+  const further = settingsOfFurtherFiles({ files, directories, settings: [...given, ...java], profiles });
   return { given, unread: [...further, ...java], profiles };
 }

@@ -32,7 +32,7 @@ describe('documents made from the table', () => {
 
   it('has a section for the topic of every setting', () => {
     const withoutSection = SETTING_ENTRIES.filter(
-      ([, { topic }]) => topic !== undefined && !(topic in TOPICS),
+      ([, { topic = '', effect }]) => effect.kind !== 'none' && !(topic in TOPICS),
     );
     expect(withoutSection.map(([path]) => path)).toEqual([]);
   });

@@ -197,7 +197,6 @@ describe('the encoding of a file', () => {
     ['UTF-8', Buffer.from(text)],
     ['UTF-8 with a mark', Buffer.from(`\ufeff${text}`)],
     ['UTF-16 as PowerShell writes it', Buffer.from(`\ufeff${text}`, 'utf16le')],
-    ['UTF-16 without a mark', Buffer.from(text, 'utf16le')],
     ['UTF-16, the high byte first', Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
   ])('may be %s', (_, bytes) => {
     writeFileSync(file, bytes);
@@ -210,7 +209,9 @@ describe('the encoding of a file', () => {
       /not saved as UTF-8.*line 2, column 31 .*Save it as UTF-8/,
     );
     writeFileSync(file, Buffer.from(`\ufeff${text}`, 'utf16le').subarray(0, -1));
-    expect(() => readConfiguration({ file })).toThrow(/begins as UTF-16, but/);
+    expect(() => readConfiguration({ file })).toThrow(/not saved as UTF-16LE/);
+    writeFileSync(file, Buffer.from(text, 'utf16le'));
+    expect(() => readConfiguration({ file })).toThrow(/encoded\.yaml cannot be read: .*Save it as UTF-8/);
   });
 });
 

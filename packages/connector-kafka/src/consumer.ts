@@ -4,6 +4,7 @@
  * Invariant: a message's offset is committed only after the engine has accepted the message, and no later message of its
  * partition is delivered before that.
  */
+import { isUtf8 } from 'node:buffer';
 import {
   ConnectorError,
   type InboundConnector,
@@ -142,7 +143,11 @@ class TopicReader {
     // the library notices it at its own next heartbeat.
     const heartbeats = setInterval(() => void payload.heartbeat().catch(() => undefined), KAFKA_HEARTBEAT_MS);
     try {
-      await this.context.correlate(eventOf(message));
+      const onBinary = (part: string): void =>
+        this.context.log.warn(
+          `${part} at offset ${message.offset} of partition ${partition} of ${topic} is not UTF-8, and is read as null.`,
+        );
+      await this.context.correlate(eventOf(message, onBinary));
     } catch (error) {
       throw new ConnectorError(
         `The consumer has stopped at offset ${message.offset} of partition ${partition} of ${topic}: ${messageOf(error)}`,
@@ -155,14 +160,20 @@ class TopicReader {
   }
 }
 
-function eventOf({ key, value, headers = {} }: KafkaMessage): JsonObject {
-  const rawValue = value?.toString() ?? null;
+/** Converts a message. A binary part becomes null and does not stop the consumer, because models often use only the other parts. */
+function eventOf({ key, value, headers = {} }: KafkaMessage, onBinary: (part: string) => void): JsonObject {
+  const textOf = (bytes: Buffer | string | null | undefined, part: string): string | null => {
+    if (!Buffer.isBuffer(bytes) || isUtf8(bytes)) return bytes?.toString() ?? null;
+    onBinary(part);
+    return null;
+  };
+  const rawValue = textOf(value, 'The value');
   const texts = Object.entries(headers).map(([name, each]): [string, JsonValue] => [
     name,
-    Array.isArray(each) ? each.map(String) : (each?.toString() ?? null),
+    Array.isArray(each) ? each.map((one) => textOf(one, 'A header')) : textOf(each, 'A header'),
   ]);
   return {
-    key: key?.toString() ?? null,
+    key: textOf(key, 'The key'),
     value: rawValue === null ? null : jsonOrText(rawValue),
     rawValue,
     headers: Object.fromEntries(texts),

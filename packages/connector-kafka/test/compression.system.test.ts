@@ -28,7 +28,7 @@ it.each([
   'rejects truncated %s, comes to an end with garbled batches, and reads the next',
   async (_, decompress, valid) => {
     await expect(decompress(valid.subarray(0, -9))).rejects.toThrow();
-    for (const batch of garbled(valid)) await Promise.allSettled([decompress(batch)]);
+    for (const batch of await garbled(valid)) await Promise.allSettled([decompress(batch)]);
 
     expect(String(await decompress(valid))).toBe(TEXT);
   },

@@ -157,6 +157,16 @@ describe('the consumer', () => {
     ]);
   });
 
+  it('reads a binary part as null, and warns about it', async () => {
+    const { consumer, context, stop, ended } = await joined({}, ['10', '10']);
+    const message = { offset: '10', key: Buffer.of(0xff), value: Buffer.from('"ä"') };
+    await consumer.run.mock.lastCall[0].eachMessage({ topic: 'orders', partition: 0, message });
+    stop.abort();
+    await ended;
+    expect(context.correlate).toHaveBeenCalledWith({ key: null, value: 'ä', rawValue: '"ä"', headers: {} });
+    expect(context.log.warn).toHaveBeenCalledWith(expect.stringContaining('The key at offset 10'));
+  });
+
   it('sends heartbeats for a slow tombstone, and commits it before it stops', async () => {
     const { consumer, context, commits, stop, ended } = await joined({}, ['10', '10']);
     const [{ eachMessage }] = consumer.run.mock.lastCall;

@@ -1,31 +1,11 @@
 /** A map of bounded size that drops the entry which was used least recently. */
+import { BoundedMap } from '@grevy/runtime/bounded-map';
 
-export class RecentCache<K, V> {
-  readonly #entries = new Map<K, V>();
-
-  constructor(private readonly capacity: number) {}
-
+export class RecentCache<K, V> extends BoundedMap<K, V> {
   /** Returns the key's value. If there is none, it calls `create` and stores the result. */
-  get(key: K, create: () => V): V {
-    const value = this.#entries.get(key) ?? create();
-    this.#entries.delete(key);
-    this.#entries.set(key, value);
-    for (const oldest of this.#entries.keys()) {
-      if (this.#entries.size <= this.capacity) break;
-      this.#entries.delete(oldest);
-    }
+  obtain(key: K, create: () => V): V {
+    const value = this.get(key) ?? create();
+    this.set(key, value);
     return value;
-  }
-
-  values(): readonly V[] {
-    return [...this.#entries.values()];
-  }
-
-  delete(key: K): void {
-    this.#entries.delete(key);
-  }
-
-  clear(): void {
-    this.#entries.clear();
   }
 }

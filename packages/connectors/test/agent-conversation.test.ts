@@ -131,17 +131,22 @@ describe('the memory', () => {
     mcpServers: [{ elementId: 'm', toolDefinitions: [] }],
   });
 
-  it.each([
-    [1, 'mcpServers', true],
-    [350_000, 'gateways', false],
-  ])('of %i characters is read as it was saved', async (length, field, hasText) => {
-    const memory = memoryOf(length);
+  it('has each text once, and is read as it was saved', async () => {
+    const memory = memoryOf(1);
     const saved = await saveMemory(memory, { type: 'in-process' }, { job });
-    expect([Object.keys(saved.conversation), 'text' in saved.conversation.messages[0]]).toEqual([
-      ['messages', field],
-      hasText,
-    ]);
+    expect(saved.conversation.messages).toEqual([{ role: 'user', content: [{ type: 'text', text: 'a' }] }]);
     expect(await loadMemory(saved, 'context')).toEqual({ ...memory, revision: 1, savedBy: job });
+  });
+
+  it('is read as 1.7 saved a long one', async () => {
+    const memory = memoryOf(1);
+    const saved = await saveMemory(memory, { type: 'in-process' }, { job });
+    const conversation = { messages: saved.conversation.messages, gateways: memory.mcpServers };
+    expect(await loadMemory({ ...saved, conversation }, 'context')).toEqual({
+      ...memory,
+      revision: 1,
+      savedBy: job,
+    });
   });
 
   it('is stored whole in a document, which expires after its time to live', async () => {

@@ -588,7 +588,7 @@ describe('a conversation', () => {
     conversation: { messages, mcpServers: [] },
   });
 
-  it('of the previous release goes on with its signed reasoning, and stays readable for that release', async () => {
+  it('of an earlier release goes on with its signed reasoning', async () => {
     const thinking = [
       { type: 'thinking', thinking: 'Look it up.', signature: 'signed' },
       { type: 'redacted_thinking', data: 'hidden' },
@@ -612,12 +612,14 @@ describe('a conversation', () => {
       { content: [{ tool_use_id: 'a', content: 'Rain' }] },
     ]);
     expect(variables.agent.context.conversation).toMatchObject({
-      messages: ['Is it wet?', '', 'Rain', 'Yes.'].map((text) => ({ text })),
+      messages: ['Is it wet?', '', 'Rain', 'Yes.'].map((text) => ({
+        content: text === '' ? [] : [{ text }],
+      })),
       mcpServers: [],
     });
   });
 
-  it('that is too long to hold its texts twice goes on too', { tags: 'long' }, async () => {
+  it('that is long goes on too', { tags: 'long' }, async () => {
     const text = 'x'.repeat(400_000);
     model.script(says('Yes.'));
     const first = await ask(compatible(), { data: { context: released({ role: 'user', text }) } });

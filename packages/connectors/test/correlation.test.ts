@@ -1,5 +1,4 @@
 // How an event is read by each version of a process, and what the engine gets of it (spec 34 §4.2).
-import { upgradeNotFinishedMessage } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { ConnectorError } from '../src/errors.js';
 import { deliver } from '../src/inbound/correlation.js';
@@ -142,7 +141,6 @@ describe('delivering an event', () => {
   const twoKeys = [accepts(1), accepts(2, { correlationKey: 'b' })];
   const twoResponses = [accepts(1), accepts(2, { properties: { 'inbound.responseExpression': '=1' } })];
   const fails = (code, message?) => ({ errors: [gatewayError(code, message)] });
-  const UPGRADING = fails('FAILED_PRECONDITION', upgradeNotFinishedMessage('It'));
 
   it.each([
     [
@@ -252,21 +250,6 @@ describe('delivering an event', () => {
       ['a'],
     ],
     ['it has no ID', [accepts(1)], fails('ALREADY_EXISTS'), 'ALREADY_EXISTS', ['a']],
-    [
-      'the gateway is old',
-      [accepts(1)],
-      fails('INVALID_ARGUMENT', 'Unknown [inbound]'),
-      'published for 1',
-      ['a', 'a'],
-    ],
-    ['an upgrade runs', [rejects(1, 'unmatched'), accepts(2)], UPGRADING, 'published for 2', ['a', 'a']],
-    [
-      'an upgrade would let it pass a bar',
-      [rejects(1, 'barred'), accepts(2)],
-      UPGRADING,
-      'UNAVAILABLE',
-      ['a'],
-    ],
   ])('when %s', async (_, verdicts, given, expected, keys) => {
     const { result, sent } = await delivered(verdicts, given);
     expect([result, sent.map((each) => each.correlationKey ?? 'instance')]).toEqual([expected, keys]);

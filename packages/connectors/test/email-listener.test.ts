@@ -170,12 +170,9 @@ describe('an e-mail with an attachment', () => {
     expect((await listen({}, given)).events).toEqual(events);
   });
 
-  it.each([
-    ['ALREADY_EXISTS', [attachment]],
-    ['UNAVAILABLE', undefined],
-  ])('gets a new ID only if an old server rejects the repetition: %s', async (code, attachments) => {
-    const create = async (document) => (document.documentId ? Promise.reject(gatewayError(code)) : document);
-    expect((await listen({}, { server, documents: { create } })).events[0]?.attachments).toEqual(attachments);
+  it('is not published if its attachment cannot be stored', async () => {
+    const create = () => Promise.reject(gatewayError('UNAVAILABLE'));
+    expect((await listen({}, { server, documents: { create } })).events).toEqual([]);
   });
 
   it('needs neither a sender nor a file name', async () => {

@@ -5,10 +5,10 @@ import { RecentCache } from '../src/recent-cache.js';
 
 export function forgetTokensAfterEachTest(): void {
   beforeEach(() => {
-    const get = vi.spyOn(RecentCache.prototype, 'get');
+    const obtain = vi.spyOn(RecentCache.prototype, 'obtain');
     return () => {
-      for (const [key] of get.mock.calls) forgetToken(key);
-      get.mockRestore();
+      for (const [key] of obtain.mock.calls) forgetToken(key);
+      obtain.mockRestore();
     };
   });
 }

@@ -82,8 +82,8 @@ describe('a webhook', () => {
     ['application/x-www-form-urlencoded; charset=iso-8859-1', 'name=M%E4rz&name=%C3%B6&a'],
   ])('takes or rejects garbled %s', async (type, valid) => {
     const requests = [
-      ...garbled(valid).map((body) => [body, type]),
-      ...garbledHeaders(type).map((other) => [valid, other]),
+      ...(await garbled(valid)).map((body) => [body, type]),
+      ...(await garbledHeaders(type)).map((other) => [valid, other]),
       ...[1_000, 3_000, 100_000].map((depth) => ['['.repeat(depth) + ']'.repeat(depth), type]),
     ];
     for (const request of requests) {
@@ -114,7 +114,7 @@ describe('an e-mail', () => {
     eventOfEmail({ source: Buffer.from(source), receivedAt: new Date(0) });
 
   it('is read, or rejected for good so that it holds up no other', async () => {
-    for (const source of garbled(EMAIL))
+    for (const source of await garbled(EMAIL))
       await read(source).catch((error: unknown) => expect(error).toBeInstanceOf(ConnectorInputError));
 
     expect(await read(EMAIL)).toMatchObject({

@@ -93,7 +93,7 @@ it.each([
     return run(connector, inputsFor(server.port), server.port);
   };
 
-  for (const script of garbledConversations(replies)) expectForeseen(await runWith(script));
+  for (const script of await garbledConversations(replies)) expectForeseen(await runWith(script));
   expect(await runWith(replies)).toMatchObject({ kind: 'completed' });
 });
 
@@ -125,7 +125,7 @@ it('a server may garble IMAP', async () => {
     return folder.uids(true).finally(() => folder.close());
   };
 
-  for (const script of garbledConversations(replies))
+  for (const script of await garbledConversations(replies))
     await uidsWith(script).catch((error: unknown) => expectForeseen({ errorMessage: error.message }));
   expect(await uidsWith(replies)).toEqual([1, 3]);
 });
@@ -190,7 +190,7 @@ it.each([
     (depth) => `{"deep":${'['.repeat(depth)}${']'.repeat(depth)},${valid.slice(1)}`,
   );
 
-  for (body of [...garbled(valid), ...nested, 'null'])
+  for (body of [...(await garbled(valid)), ...nested, 'null'])
     expectForeseen(await run(connector, inputsFor(target.url), target.port));
   body = valid;
   expect(await run(connector, inputsFor(target.url), target.port)).toMatchObject({ kind: 'completed' });
@@ -212,7 +212,7 @@ it('an MCP server may garble its result', async () => {
     connectorMode: { type: 'standalone', operation: { type: 'tools/list' } },
   };
 
-  for (result of garbled(valid)) expectForeseen(await run(MCP_REMOTE_CLIENT, { data }, target.port));
+  for (result of await garbled(valid)) expectForeseen(await run(MCP_REMOTE_CLIENT, { data }, target.port));
   result = valid;
   expect(await run(MCP_REMOTE_CLIENT, { data }, target.port)).toMatchObject({ kind: 'completed' });
 });

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { RestTransport } from '@grevy/client';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { GatewayError } from '@grevy/client';
 import { openConnectorWorker } from '../src/frame/connector-worker.js';
 import { Definitions } from '../src/gateway/definitions.js';
 import { DeployedModel } from '../src/gateway/deployed-model.js';
@@ -120,7 +121,8 @@ describe('the worker of a connector', () => {
 
   it('warns only once that the server is a restored copy', () => {
     const { options, log } = opened();
-    for (let poll = 0; poll < 2; poll += 1) options.onError(new Error(`ActivateJobs failed: ${COPY_NOTICE}`));
+    for (let poll = 0; poll < 2; poll += 1)
+      options.onError(new GatewayError('ActivateJobs', 'FAILED_PRECONDITION', COPY_NOTICE));
     expect(log.lines.map((line) => line.split(':')[0])).toEqual(['warn', 'debug']);
   });
 });

@@ -259,6 +259,8 @@ describe('with a stored credential', () => {
     [{ url: '="https://shop.test" + base' }, '/a', 2],
     [{ url: '="https://shop.test" + base' }, '.other.test', 0],
     [{ url: '', headers: '={Host: base}' }, 'other.test', 0],
+    [{ url: '', headers: '={host: base}' }, 'other.test', 0],
+    [{ url: '', headers: '={HOST: base}' }, 'other.test', 0],
   ])('with %j and the variable %j, sends it %i times', async (own, base, count) => {
     services.credentials = async () => stored('token', 'https://erp.test/stored');
     const { requests, problem } = await polled({ ...CHOSEN, ...own }, { variables: { base } });

@@ -1,6 +1,6 @@
 // How listeners are discovered, restarted and reported, in virtual time (spec 34 §4, ADR 160).
 import { once } from 'node:events';
-import { OUTDATED_INBOUND_EVENT } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { DeployedElements } from '../src/inbound/deployed-elements.js';
 import { Discovery } from '../src/inbound/discovery.js';
@@ -288,7 +288,7 @@ it.each([
   const result = discovery
     .withLatestVersions((keyOf) => {
       if (keyOf(definitionOf(1)) !== needed)
-        throw gatewayError('FAILED_PRECONDITION', OUTDATED_INBOUND_EVENT);
+        throw gatewayError('FAILED_PRECONDITION', errorMessageOf('OUTDATED_INBOUND_EVENT'));
       return needed;
     }, retired)
     .catch(({ code }) => code)

@@ -1,9 +1,9 @@
 // Masking of random and very long secrets, whose patterns are slow to compile.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ErrorMask } from '../src/secrets/secret-mask.js';
 
-it('masks a secret in every encoding, wherever it stands', () => {
+it('masks a secret in every encoding, wherever it stands', async () => {
   const encodings = [
     (text: string) => text,
     encodeURIComponent,
@@ -16,7 +16,7 @@ it('masks a secret in every encoding, wherever it stands', () => {
   const secrets = fc
     .string({ unit: fc.constantFrom(...'aZ9 +/%"\\?~ä€😀'), minLength: 4 })
     .map((text) => `s${text}t`);
-  fc.assert(
+  await fc.assert(
     fc.property(secrets, fc.string({ maxLength: 3 }), (secret, before) => {
       const mask = new ErrorMask();
       mask.add(secret);

@@ -123,8 +123,8 @@ it('warns of the first masking, the tenth and the hundredth', () => {
 
 it('caches the values that were used last', () => {
   const cache = new RecentCache(2);
-  for (const [at, key] of [...'abac'].entries()) cache.get(key, () => key + at);
-  expect(cache.values()).toEqual(['a0', 'c3']);
+  for (const [at, key] of [...'abac'].entries()) cache.obtain(key, () => key + at);
+  expect([...cache.values()]).toEqual(['a0', 'c3']);
 });
 
 it.each(['&amp;Lm4&lt;&uuml;', '&#38;Lm4&#x3C;&#252;', '&#x26;Lm4&#060;ü'])(

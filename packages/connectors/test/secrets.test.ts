@@ -173,7 +173,8 @@ it('reads the file of a secret as editors and shells save it, and refuses one th
   };
 
   for (const text of ['pä ss', 'pä ss\n', '\uFEFFpä ss\r\n', 'pä ss\r\n\r\n']) {
-    const files = [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()];
+    const wide = Buffer.from(text.replace(/^\uFEFF?/, '\uFEFF'), 'utf16le');
+    const files = [Buffer.from(text), wide, Buffer.from(wide).swap16()];
     expect(files.map(read)).toEqual(['pä ss', 'pä ss', 'pä ss']);
   }
   expect(() => read(Buffer.from('pä ss', 'latin1'))).toThrow(/secret 'F' cannot be read.*Save it as UTF-8/);

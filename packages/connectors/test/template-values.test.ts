@@ -103,7 +103,7 @@ it('returns the body as documentReturnFormat says', async () => {
   const graphql = { url: target.url, query: '{a}', documentReturnFormat: { choice: 'TEXT' } };
 
   expect((await resultWith({ choice: 'TEXT', encoding: 'ISO-8859-1' })).body).toBe('{"a": "größe"}');
-  expect((await resultWith({ choice: 'JSON' })).body).toEqual({ a: expect.any(String) });
+  expect((await resultWith({ choice: 'JSON', encoding: 'ISO-8859-1' })).body).toEqual({ a: 'größe' });
   expect(await resultWith({ choice: 'DOCUMENT' })).toMatchObject({
     body: null,
     document: { metadata: { size: 14 } },

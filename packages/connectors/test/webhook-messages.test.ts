@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { ConnectorInputError } from '../src/errors.js';
 import { documentsOf, eventOf } from '../src/inbound/webhook/webhook-event.js';
-import { webhookRequestOf } from '../src/inbound/webhook/webhook-request.js';
+import { queryOf, webhookRequestOf } from '../src/inbound/webhook/webhook-request.js';
 import { rejectionOf, responseOf } from '../src/inbound/webhook/webhook-response.js';
 import { WebhookServer } from '../src/inbound/webhook/webhook-server.js';
 import { gatewayError, recordingLog, useVirtualTime } from './inbound-mocks.js';
@@ -25,7 +25,7 @@ it.each([
   ['text/plain', ' [1]', { kind: 'json', body: [1] }],
   ['text/plain', '{a', { kind: 'text', body: '{a' }],
   ['text/plain; charset=latin1', [0xe4], { kind: 'text', body: 'ä' }],
-  [FORM, 'a=%80&a=%C3%A4&b=1', { kind: 'form', body: { a: ['€', 'ä'], b: '1' } }],
+  [FORM, 'a=%E2%82%AC&a=%C3%A4&b=1', { kind: 'form', body: { a: ['€', 'ä'], b: '1' } }],
   [
     'image/png',
     [0xff],
@@ -42,12 +42,24 @@ it.each([
 it.each([
   ['a compressed body', 415, requestOf('text/plain', 'a', { 'content-encoding': 'gzip' })],
   ['JSON that is not UTF-8', 400, requestOf('application/json', [0x22, 0xff, 0x22])],
+  ['a form that is not UTF-8', 400, requestOf(FORM, 'a=%80')],
+  ['text that is not what it declares', 400, requestOf('text/plain; charset=utf-8', [0xe4])],
+  [
+    'a field that is not UTF-8',
+    400,
+    requestOf(MULTIPART, [...Buffer.from(formOf(['name="a"\r\n\r\nä']), 'latin1')]),
+  ],
   ['broken JSON', 400, requestOf('application/json', '{')],
   ['deep JSON', 413, requestOf('application/json', '['.repeat(1002) + ']'.repeat(1002))],
   ['a broken form', 400, requestOf(MULTIPART, '--b\r\nx')],
   ['101 parts', 413, requestOf(MULTIPART, formOf(Array(101).fill('name="a"\r\n\r\n1')))],
 ])('rejects %s with %i', async (_, status, request) => {
   await expect(request.content()).rejects.toMatchObject({ status });
+});
+
+it('rejects a query that is not UTF-8', () => {
+  expect(queryOf('?name=J%C3%B6rg+100%').get('name')).toBe('Jörg 100%');
+  expect(() => queryOf('?name=J%F6rg')).toThrow('The query is not valid UTF-8.');
 });
 
 it('stores neither a credential nor the folder of a file', async () => {

@@ -1,6 +1,5 @@
 // Two tenants with one webhook ID: the address changes its tenant only if an operator says so.
 import { GatewayError, GrevyClient } from '@grevy/client';
-import { upgradeNotFinishedMessage } from '@grevy/protocol';
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { processXml } from '@grevy/test-support/connectors/connector-models';
 import { startEvent, webhook } from '@grevy/test-support/connectors/inbound-models';
@@ -102,11 +101,11 @@ it('lets tenants with runtimes of their own use the same ID', async () => {
   }
 });
 
-it('guesses no owner while the gateway is down, and keeps one in memory until an upgrade has finished', async () => {
+it('guesses no owner while the gateway is down, and keeps one in memory until it may store it', async () => {
   const post = vi
     .fn()
     .mockRejectedValueOnce(new GatewayError('POST', 'UNAVAILABLE', 'No leader.'))
-    .mockRejectedValueOnce(new GatewayError('POST', 'UNAVAILABLE', upgradeNotFinishedMessage('A claim')))
+    .mockRejectedValueOnce(new GatewayError('POST', 'PERMISSION_DENIED', 'No'))
     .mockImplementation(async (_path, { tenantId }) => ({ tenantId }));
   const tenants = new WebhookTenants({ rest: { post }, log });
   await expect(tenants.ownerOf('a', async () => 'globex')).rejects.toThrow('No leader.');

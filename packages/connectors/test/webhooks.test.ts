@@ -1,9 +1,9 @@
 // Webhooks from the deployed model to the response, with a mock of the gateway and in virtual time (spec 34 §4.5, §5).
 import { createHash, createHmac } from 'node:crypto';
-import { OUTDATED_INBOUND_EVENT, upgradeNotFinishedMessage } from '@grevy/protocol';
 import { processXml } from '@grevy/test-support/connectors/connector-models';
 import { catchEvent, message, startEvent, webhook } from '@grevy/test-support/connectors/inbound-models';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { BUILT_IN_INBOUND_CONNECTORS } from '../src/inbound/built-in-inbound-connectors.js';
 import { InboundRuntime } from '../src/inbound/inbound-runtime.js';
 import { WEBHOOK } from '../src/inbound/webhook/webhook.js';
@@ -277,7 +277,7 @@ describe('a request', () => {
   it('is read again by a version that was deployed meanwhile', async () => {
     const { call, take, deploy } = await serving([catches()]);
     deploy(catches({ [RESPONSE]: '={statusCode: 201}' }));
-    take.mockImplementationOnce(failing('FAILED_PRECONDITION', OUTDATED_INBOUND_EVENT));
+    take.mockImplementationOnce(failing('FAILED_PRECONDITION', errorMessageOf('OUTDATED_INBOUND_EVENT')));
     expect(await call()).toMatchObject({ status: 201 });
     expect(take.mock.calls.map(([{ inbound }]) => inbound.latestDefinitionKey)).toEqual(['1', '2']);
   });
@@ -447,13 +447,9 @@ describe('a path', () => {
     expect([(await call()).status, problems()]).toEqual([200, []]);
   });
 
-  it.each([
-    ['NOT_FOUND', 'No'],
-    ['PERMISSION_DENIED', 'No'],
-    ['UNAVAILABLE', upgradeNotFinishedMessage('A claim')],
-  ])('keeps its tenant in memory after %s, and is claimed again each minute', async (code, text) => {
+  it('keeps its tenant in memory without the permission, and is claimed again each minute', async () => {
     const gateway = mockGateway();
-    gateway.claim.mockImplementation(failing(code, text));
+    gateway.claim.mockImplementation(failing('PERMISSION_DENIED', 'No'));
     const { call, deploy, advance, claim, newLines } = await serving([starts()], {
       gateway,
       discoveryIntervalMs: 20_000,

@@ -9,7 +9,7 @@ export type {
   LogicKind,
   MatchedRule,
 } from './evaluation/audit.js';
-export { LIMIT_FAILURES, MAX_EVALUATED_DECISIONS, MAX_REQUIREMENT_DEPTH } from './limits.js';
+export { MAX_EVALUATED_DECISIONS, MAX_REQUIREMENT_DEPTH } from './limits.js';
 export type { Decision as DmnDecision } from './model/decision.js';
 export type { DmnModel } from './model/dmn-model.js';
 export type { DmnReadMeter } from './reader/read-meter.js';

@@ -6,7 +6,14 @@ export type { EngineResponse, JobPush, PostCommitTask, RequestId } from './kerne
 export { DEFAULT_LIMITS, type EngineLimits } from './limits.js';
 export { EngineState, type StateSettings } from './state/engine-state.js';
 export { bytesOfEntry, commandOfEntry } from './state/outbox.js';
-export { ATTACHMENT_CODEC, EMPTY_ATTACHMENT, type Attachment } from './delivery/attachment.js';
+export {
+  ATTACHMENT_CODEC,
+  EMPTY_ATTACHMENT,
+  type Attachment,
+  type LoggedResponse,
+} from './delivery/attachment.js';
+export { type AwaitedResult, waitsOf } from './kernel/processing.js';
+export type { AwaitedRequest } from './state/awaited-requests.js';
 export type { Chain } from './chains/chain.js';
 export type { LoopBudget } from './chains/loop-budget.js';
 export { isElementCommand, isRemedy } from './chains/command-kinds.js';
@@ -46,5 +53,7 @@ export { holdViolation } from './import/hold.js';
 export { queryImport } from './import/query.js';
 export { keyOfResource } from './import/validation/check-resource.js';
 export { inRunningOrder } from './state/global-listeners.js';
+export { joinsTokens } from './state/taken-sequence-flows.js';
 export { compareStoredText } from './state/storage-order.js';
 export { querySchedules } from './commands/schedule/query.js';
+export { RESTART_RULES } from './commands/process-instance-creation/restart-rules.js';

@@ -330,6 +330,9 @@ export const MAX_IDENTITY_ENTRIES = 250_000;
 /** A gateway gets the identity data in pages of about this size. */
 export const IDENTITY_PAGE_BYTES = 256 * 1024;
 
+/** How many deleted identity entries a partition keeps in memory for gateways. Then it forgets them, and gateways copy all data once. */
+export const MAX_RECENT_IDENTITY_DELETIONS = 500;
+
 /** The maximum number of people whose sign-in at an identity provider is remembered. Every gateway holds them in memory. */
 export const MAX_REMEMBERED_PEOPLE = 250_000;
 

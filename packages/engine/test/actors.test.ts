@@ -1,5 +1,5 @@
 // Who has started an instance, and who has completed its user tasks (spec 31 §11).
-import { FEATURE_LEVELS, GROUP_ASSIGNMENT_ACTION, requiredFeatureLevel, type Sender } from '@grevy/protocol';
+import { GROUP_ASSIGNMENT_ACTION, type Sender } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { OperatedInstance } from '@grevy/test-support/engine/operated-instance';
@@ -7,17 +7,17 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const ANN: Sender = { kind: 'user', name: 'ann' };
 
-function deployed(model: string, featureLevel?: number) {
-  const engine = new EngineDriver({ featureLevel });
+function deployed(model: string) {
+  const engine = new EngineDriver();
   const resource = new TextEncoder().encode(modelToXml(model));
   expect(engine.deploy([{ resourceName: 'claim.bpmn', resource }]).kind).toBe('accepted');
   return engine;
 }
 
 describe('the stored starter', () => {
-  function started(sender: Sender | undefined, featureLevel?: number) {
+  function started(sender: Sender | undefined) {
     const model = 'process claim\n start: startEvent\n pay: serviceTask type=pay\n f1: start -> pay';
-    const engine = deployed(model, featureLevel);
+    const engine = deployed(model);
     engine.sender = sender;
     const key = engine.create('claim').record.value.processInstanceKey;
     return { engine, key, startedBy: engine.replayed().state.instanceOf(key).value.startedBy };
@@ -27,17 +27,9 @@ describe('the stored starter', () => {
     expect(started(ANN).startedBy).toBe('ann');
   });
 
-  it('is nobody for a program, without authentication, and during a rolling upgrade', () => {
+  it('is nobody for a program, and without authentication', () => {
     expect(started({ kind: 'client', name: 'ann' }).startedBy).toBe('');
     expect(started(undefined).startedBy).toBe('');
-    expect(started(ANN, FEATURE_LEVELS.ENGINE_OF_8_9).startedBy).toBe('');
-  });
-
-  it('is in no response, which an older gateway could not read', () => {
-    const { engine, key } = started(ANN);
-    engine.send('PROCESS_INSTANCE', 'CANCEL', key, {});
-    const levels = engine.responses.map(({ record }) => requiredFeatureLevel(record));
-    expect(Math.max(...levels)).toBeLessThan(FEATURE_LEVELS.HARDENING);
   });
 });
 
@@ -93,11 +85,8 @@ describe('started by()', () => {
     expect(valuesOf(instance, 'r')).toEqual(['ann']);
   });
 
-  it.each([
-    [FEATURE_LEVELS.GREVY_1_1, 'bob'],
-    [FEATURE_LEVELS.ENGINE_OF_8_10, null],
-  ])('is the publisher of a buffered message, if feature level %i can store it', (level, second) => {
-    const driver = deployed(startedAt('onMessage=go'), level);
+  it('is the publisher of a buffered message', () => {
+    const driver = deployed(startedAt('onMessage=go'));
     for (const name of ['ann', 'bob']) {
       driver.sender = { kind: 'user', name };
       driver.send('MESSAGE', 'PUBLISH', -1, { name: 'go', correlationKey: 'a', timeToLive: 60_000 });
@@ -106,7 +95,7 @@ describe('started by()', () => {
     driver.sender = { kind: 'user', name: 'eve' };
     const [[jobKey]] = driver.state.jobs.entries();
     driver.send('JOB', 'COMPLETE', jobKey, {});
-    expect(valuesOf({ driver }, 'r')).toEqual(['ann', second]);
+    expect(valuesOf({ driver }, 'r')).toEqual(['ann', 'bob']);
   });
 
   it('is known in conditional events and in the scopes of start instructions', () => {
@@ -237,25 +226,6 @@ describe('completed by()', () => {
     ]);
     instance.play('task COMPLETE t');
     expect(instance.driver.records.filter(({ valueType }) => valueType === 'USER_TASK_ACTOR')).toEqual([]);
-  });
-
-  it('is nobody, and not the assignee, for a completion that began during a rolling upgrade', () => {
-    const engine = deployed(
-      `process claim
-       s: startEvent
-       t: userTask native=true assignee=bob taskListeners=completing:a out.r="=[started by(), completed by()]"
-       f: s -> t`,
-      FEATURE_LEVELS.ENGINE_OF_8_9,
-    );
-    const lastKeyOf = (type: string) => engine.records.findLast(({ valueType }) => valueType === type).key;
-    engine.sender = ANN;
-    engine.create('claim');
-    engine.send('USER_TASK', 'COMPLETE', lastKeyOf('USER_TASK'), {});
-    engine.finishUpgrade();
-
-    engine.send('JOB', 'COMPLETE', lastKeyOf('JOB'), {});
-
-    expect(engine.records.find(({ valueType }) => valueType === 'VARIABLE').value.value).toBe('[null,null]');
   });
 });
 

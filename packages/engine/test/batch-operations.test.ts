@@ -131,6 +131,14 @@ test('a rejected item fails with the reason, and so does a banned one unless it 
   expect(coordinator.state.elementInstances.has(instances[1])).toBe(false);
 });
 
+test('the reason of an item shows that it was cut', () => {
+  const { instances, start, finish, reasons } = scene(1, 1);
+  const moveInstructions = [{ sourceElementId: 'pay', targetElementId: 'x'.repeat(20_000) }];
+  start('MODIFY_PROCESS_INSTANCE', instances, { moveInstructions });
+  finish();
+  expect(reasons().map((reason) => [reason.length, reason.slice(-4)])).toEqual([[10_003, 'x...']]);
+});
+
 test('a modification moves the tokens that are there, and skips an instance without one', () => {
   const { coordinator, instances, start, finish, outcomes } = scene(1, 2);
   coordinator.send('JOB', 'COMPLETE', [...coordinator.state.childrenOf(instances[1])][0].jobKey, {});

@@ -2,7 +2,7 @@
 import { NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { exportedState, importState, sendImport } from '@grevy/test-support/engine/moved-state';
 import { TestCluster } from '@grevy/test-support/engine/test-cluster';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { partitionedScene } from './support/partitioned-scene.js';
@@ -137,9 +137,9 @@ it('frees an id whose release was lost when somebody asks for it', () => {
 
 tableTest([1, 6, 8])(
   'starts each message once, and never shares an id or a key, under the delays of seed %i',
-  (seed) => {
+  async (seed) => {
     const { cluster, order, starts, cancel, claimCount, settle } = orders(3);
-    const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 900 });
+    const numbers = await fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 900 });
     const random = () => numbers.pop() / 1000;
     const oneOf = (letters: string) => letters[Math.floor(random() * letters.length)];
     cluster.hold();

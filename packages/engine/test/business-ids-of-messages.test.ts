@@ -1,5 +1,5 @@
 // Start messages while business ids have to be unique, and the features of 8.10 during a rolling upgrade (spec 36 §5, §6).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -99,18 +99,6 @@ describe('a start message whose business id is taken', () => {
   });
 });
 
-it('rejects a start message with a unique business id on several partitions during an upgrade, and no other message', () => {
-  const { publish } = scene({
-    environment: { enforcesUniqueBusinessIds: true, partitionCount: 2 },
-    featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10,
-  });
-  expect(publish('A')).toMatchObject({
-    rejectionType: 'INVALID_ARGUMENT',
-    reason: expect.stringContaining('businessId'),
-  });
-  expect([publish('').kind, publish('A', 'key', 0, 'paid').kind]).toEqual(['accepted', 'accepted']);
-});
-
 it('assigns no business id while ids have to be unique', () => {
   const { driver, create, instances, events } = scene();
   create('');
@@ -122,33 +110,4 @@ it('assigns no business id while ids have to be unique', () => {
     'INVALID_STATE',
   );
   expect(events('JOB', 'COMPLETED')).toEqual([]);
-});
-
-describe('while a broker runs an older version', () => {
-  const OLDER = { featureLevel: FEATURE_LEVELS.HARDENING };
-
-  it.each([
-    ['process p listeners=cancel:c\n s: startEvent', "'cancel' listeners"],
-    [
-      'process p\n s: startEvent\n a: task listeners=beforeAll:b loop.inputCollection="=[]"',
-      "'beforeAll' listeners",
-    ],
-    ['process p listeners=end:e listenerHeader.e.k=v\n s: startEvent', 'headers of execution listeners'],
-    ['process p\n s: startEvent\n a: callActivity calls=q businessId=""', 'business ids on call activities'],
-    [
-      'process p\n s: startEvent\n a: businessRuleTask decision=d result=r binding=versionTag versionTag="=t"',
-      'expressions as version tags',
-    ],
-  ])('%j is not deployed', (model, feature) => {
-    expect(scene(OLDER, model).deployment.reason).toContain(`which has ${feature}, cannot be used while`);
-  });
-
-  it('a subscription does not copy the business id', () => {
-    const { create, events } = scene(
-      OLDER,
-      'process order\n s: startEvent\n w: receiveTask message=m correlationKey="=1"\n f: s -> w',
-    );
-    create('A');
-    expect(events('MESSAGE_SUBSCRIPTION', 'CREATED').map(({ value }) => value.businessId)).toEqual(['']);
-  });
 });

@@ -1,5 +1,4 @@
 // What a suspended instance has missed takes effect in the order in which it happened (ADR 106).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { partitionedScene } from './support/partitioned-scene.js';
 
@@ -126,10 +125,4 @@ describe('while another partition has not replied', () => {
     cluster.repeatUnanswered();
     expect(caught()).toBe('paid');
   });
-});
-
-it('resumes without a catch-up during an upgrade', () => {
-  expect(resumed(3, 'gateway', 'paid', { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 }).caught()).toBe(
-    'paid',
-  );
 });

@@ -1,9 +1,7 @@
 // An error event reads its error with `caught error()` (spec 11 §11.11.4).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
+import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { OperatedInstance } from '@grevy/test-support/engine/operated-instance';
-import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const READS = 'out.error="=caught error()"';
 const DECLINED = { code: 'DECLINED', message: 'expired', elementId: 'pay' };
@@ -98,14 +96,5 @@ describe.each(Object.entries(CATCHERS))('%s', (_, catcher) => {
     expect(instance.events('PROCESS_EVENT', 'TRIGGERING').map(({ value }) => value.caughtError)).toEqual([
       '{}',
     ]);
-  });
-
-  it('gets null during a rolling upgrade, as on the older brokers', () => {
-    const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.GREVY_1_3 });
-    driver.deploy([{ resourceName: 'p.bpmn', resource: Buffer.from(modelToXml(model())) }]);
-    driver.create('p');
-    const [[jobKey]] = driver.state.jobs.entries();
-    driver.send('JOB', 'THROW_ERROR', jobKey, { errorCode: 'E' });
-    expect(errorsOf({ driver })).toEqual([null]);
   });
 });

@@ -11,8 +11,13 @@ function sceneOf(source: string, target = source.replace('old', 'new')) {
   const key = scene.create('p', { kind: 'old' });
   scene.deploy(model(target));
   const migrate = (fields = {}, intent = 'MIGRATE') => {
-    const { record, reason } = scene.migrate(key, 'p', { reportsChangedJobs: true, ...fields }, intent);
-    return reason ?? record.value.changedJobs;
+    const { record, reason } = scene.migrate(key, 'p', { reportsKeptProperties: true, ...fields }, intent);
+    return (
+      reason ??
+      record.value.keptProperties
+        .filter(({ property, remedy }) => property === 'JOB_TYPE' && remedy === 'RECREATE_JOB')
+        .map(({ elementId, kept, target }) => ({ elementId, kept, target }))
+    );
   };
   const types = () => scene.jobs().map(([, { value }]) => value.type);
   while (types()[0] === 'first') scene.completeJob('e');
@@ -32,7 +37,6 @@ it.each([
   expect(migrate({}, 'CHECK')).toEqual(changes);
   expect(migrate(RECREATE, 'CHECK')).toEqual([]);
   expect(migrate()).toEqual(changes);
-  expect(migrate({ reportsChangedJobs: false })).toEqual([]);
   expect(types()).toEqual(['old']);
   expect(migrate(RECREATE)).toEqual([]);
   const recreated = scene.jobs();

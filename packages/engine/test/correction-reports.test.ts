@@ -58,7 +58,7 @@ describe('a running element', () => {
   it('keeps a property whose source cannot be refreshed', () => {
     const scene = new Scene(at(`serviceTask type="=account" ${IBAN}`));
     scene.edit({ account: 'own' }, { scopeKey: scene.keyOf('e') });
-    expect(keptIn(scene.edit(NEW, { refreshesCopies: true }))).toEqual([
+    expect(keptIn(scene.edit(NEW, { refreshesCopies: true, isForced: true }))).toEqual([
       'COPY account e',
       'PROPERTY job type e',
     ]);
@@ -211,22 +211,20 @@ describe('a running loop', () => {
     ['a row that is running', LOOP, { 'items[2].price': 1 }, []],
     ['a row that it has not reached', `${LOOP} loop.sequential=true`, { 'items[3].price': 1 }, []],
     ['an input of all items', `${LOOP} ${IBAN}`, NEW, ['RESULT paid pay']],
-    ['a longer list', LOOP, { items: [...MORE.items, { price: 40 }] }, ['LOOP items pay']],
   ])('reports an edit of %s', (_, attributes, edits, kept) => {
     const scene = new Scene(task(`${attributes} ${OUTPUT}`), { ...CASE, ...MORE }).finish();
     expect(ofLoop(scene.edit(edits, { refreshesCopies: true }))).toEqual(kept);
   });
 
   tableTest([
-    ['a row that it has not reached', { 'items[3]': UNSET }, []],
-    ['the running row', { 'items[2]': UNSET }, ['REMOVED', 'SKIPPED']],
-    ['a finished row', { 'items[1]': UNSET }, ['SKIPPED']],
-    ['the whole list', { items: UNSET }, ['REMOVED']],
-  ])('that reads its list at each step reports the forced removal of %s', (_, edits, kept) => {
+    ['a row that it has not reached', { 'items[3]': UNSET }],
+    ['the running row', { 'items[2]': UNSET }],
+    ['the whole list', { items: UNSET }],
+  ])('that reads its list at each step reports the forced removal of %s', (_, edits) => {
     const scene = new Scene(task(`${LOOP} loop.sequential=true`), MORE, '8.3.0').finish();
-    expect(scene.edit(edits, { isForced: true }).kept.flatMap(({ rows }) => rows?.problem ?? [])).toEqual(
-      kept,
-    );
+    expect(scene.edit(edits, { isForced: true }).kept.filter(({ kind }) => kind === 'LOOP')).toMatchObject([
+      { name: 'items', isUncertain: true },
+    ]);
   });
 
   it('keeps nothing if it has not read its list, or if its list is no longer read there', () => {
@@ -440,4 +438,29 @@ it('reports a copy as outdated for a value that it passes on, but not for a gene
   expect(keptIn(scene.correct({ items: [] }))).toEqual([]);
   scene.edit({ 'customer.iban': 'new' });
   expect(keptIn(scene.correct({ items: [1] }))).toEqual(['COPY body pay']);
+});
+
+describe('a result that no finished step can have computed from the old value', () => {
+  const SEQUENCE = `${LOOP} loop.sequential=true`;
+  const SCRIPT = 'later: scriptTask script="=customer.iban" result=coupon\n g: pay -> later';
+  const resultsIn = (report) => keptIn(report).filter((each) => each.startsWith('RESULT'));
+
+  it.each([
+    ['the failed step', task(`${IBAN} out.coupon="=reply"`)],
+    ['a step in a running sub-process', inSubProcess('', `${task()}\n ${SCRIPT.replace('g:', 'h:')}`)],
+    ['a later step', `${task()}\n ${SCRIPT}`],
+  ])('is not reported for %s', (_, model) => {
+    expect(resultsIn(new Scene(model).fail().correct(NEW))).toEqual([]);
+  });
+
+  it('is reported if a cycle leads through the later step', () => {
+    const scene = new Scene(`${task()}\n ${SCRIPT}\n back: later -> pay`).finish().fail();
+    expect(resultsIn(scene.correct(NEW))).toEqual(['RESULT coupon later']);
+  });
+
+  it('is reported for a loop only if a row that it has finished is edited', () => {
+    const scene = new Scene(task(`${SEQUENCE} in.price="=item.price" out.coupon="=reply"`)).finish().fail();
+    expect(resultsIn(scene.correct({ 'items[2].price': 5 }))).toEqual([]);
+    expect(resultsIn(scene.correct({ 'items[1].price': 5 }))).toEqual(['RESULT coupon pay']);
+  });
 });

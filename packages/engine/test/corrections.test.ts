@@ -3,6 +3,7 @@ import { fromJson } from '@grevy/feel';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { describe, expect, it, vi } from 'vitest';
 import { visibleVariables } from '../src/state/variable-scopes.js';
+import { editOf } from './support/edit-scene.js';
 
 const IBAN = 'in.iban="=payee.iban"';
 const LOOP = 'loop.inputCollection="=payees" loop.inputElement=payee';
@@ -11,6 +12,9 @@ const payees = (...ibans: (string | null)[]) => ({ payees: ibans.map((iban) => (
 const OLD = { payee: { iban: 'old' }, amount: 1, ...payees('a', 'b') };
 const NEW = { payee: { iban: 'new' } };
 
+const ibans = (...values: string[]) => ({
+  edits: values.map((iban, index) => editOf(`payees[${index + 1}].iban`, JSON.stringify(iban))),
+});
 const task = (attributes = '') =>
   `start: startEvent\n pay: serviceTask type=pay ${attributes}\n f: start -> pay`;
 const inSubProcess = (attributes: string, inner = task()) =>
@@ -115,7 +119,7 @@ describe('a failed job', () => {
     ['a string with a secret', task('in.url="=payee.iban + camunda.secrets.KEY"'), NEW, "'url' of 'pay'"],
     ['a mapping that would fail', task(`in.iban=${ASSERTED}`), { payee: {} }, "'iban' of 'pay'"],
     ['the variable of a path', task(IBAN), { 'payee.iban': 'new' }, "the whole value of 'payee'"],
-    ['the row that a shortened list has lost', task(LOOP), payees('b'), 'still process payees[1]'],
+    ['the row that a shortened list has lost', task(LOOP), payees('b'), 'must keep its length'],
     [
       'the source of its type',
       task().replace('type=pay', 'type="=payee.iban"'),
@@ -317,9 +321,9 @@ describe('several incidents', () => {
   });
 
   it('can be thousands', { tags: 'long' }, () => {
-    const list = (prefix) => payees(...Array.from({ length: 2_000 }, (_, index) => prefix + index));
-    const scene = new Scene(task(`${LOOP} ${IBAN}`), list('old'), '8.9.0').fail();
-    expect(scene.correct(list('new'), others(scene)).reason).toBeUndefined();
+    const list = (prefix) => Array.from({ length: 2_000 }, (_, index) => prefix + index);
+    const scene = new Scene(task(`${LOOP} ${IBAN}`), payees(...list('old')), '8.9.0').fail();
+    expect(scene.correct({}, { ...ibans(...list('new')), ...others(scene) }).reason).toBeUndefined();
     expect(scene.lastValueOf('iban')).toBe('"new1999"');
   });
 });
@@ -345,13 +349,13 @@ describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
     'gives each failed instance its own item: %s',
     (mappings) => {
       const scene = new Scene(task(`${LOOP} ${mappings}`), OLD, platform).fail();
-      expect(scene.retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
+      expect(scene.retry({}, ibans('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
     },
   );
 
   it('takes a corrected item, and later items from a corrected list', () => {
     const scene = new Scene(inSubProcess(`${LOOP} loop.sequential=true`, task(IBAN)), OLD, platform);
-    expect(scene.fail().retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }]);
+    expect(scene.fail().retry({}, ibans('x', 'y')).inputs).toMatchObject([{ iban: 'x' }]);
     expect(scene.fail().retry(NEW, { scopeId: 'sub' }).inputs).toMatchObject([{ iban: 'new' }]);
     expect(scene.finish().inputs).toMatchObject([{ iban: 'y' }]);
   });
@@ -362,7 +366,7 @@ describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
     expect(scene.refusalOf({}, { localVariables: [{ scopeKey, variables: JSON.stringify(NEW) }] })).toContain(
       "'payee' again. Correct its source instead: 'payees'",
     );
-    expect(scene.retry(payees('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
+    expect(scene.retry({}, ibans('x', 'y')).inputs).toMatchObject([{ iban: 'x' }, { iban: 'y' }]);
   });
 });
 
@@ -413,7 +417,7 @@ it.each(['8.3.0', '8.9.0'])(
   'does not give a failed item the value of a completed one that has moved (%s)',
   (platform) => {
     const scene = new Scene(task(`${LOOP} ${IBAN}`), payees('paid', 'wrong'), platform).finish().fail();
-    expect(scene.refusalOf(payees('right', 'paid'))).toContain('still process payees[2]');
+    expect(scene.refusalOf(payees('right', 'paid'))).toContain('replaces more than one row');
     expect(scene.retry(payees('paid', 'right')).inputs).toMatchObject([{ iban: 'right' }]);
   },
 );
@@ -431,81 +435,32 @@ describe.each(['8.3.0', '8.9.0'])('the edited rows of a loop of %s', (platform) 
   };
 
   it.each([
-    ['has gained a field', [ADA, BOB], [paid(BOB), FIXED]],
-    ['has a number as a string', [ADA, BOB], [{ ...BOB, sum: '20' }, FIXED]],
-    [
-      'has other field names',
-      [ADA, BOB],
-      [
-        { n: 'Bob', i: 'DE22' },
-        { n: 'Ada', i: 'DE11' },
-      ],
-    ],
-    ['is new, and has displaced the failed one', [ADA, BOB], [{ name: 'Cy' }, FIXED]],
-  ])('are followed if a moved row %s', (_name, before, after) => {
-    expect(failedFirst(before).retry({ payees: after }).inputs).toMatchObject([{ payee: after[1] }]);
-  });
-
-  it.each([
-    ['has replaced the failed one', [ADA, BOB], [paid(BOB), { name: 'Cy' }]],
-    ['is a plain value in another spelling', ['wrong', 'de22'], ['DE22', 'DE11']],
-  ])('are rejected if a moved row %s', (_name, before, after) => {
-    expect(failedFirst(before).refusalOf({ payees: after })).toContain('still process payees[1]');
+    ['a moved row has gained a field', [ADA, BOB], [paid(BOB), FIXED]],
+    ['a moved row has a number as a string', [ADA, BOB], [{ ...BOB, sum: '20' }, FIXED]],
+    ['a new row has displaced the failed one', [ADA, BOB], [{ name: 'Cy' }, FIXED]],
+    ['a moved row is a plain value in another spelling', ['wrong', 'de22'], ['DE22', 'DE11']],
+    ['all rows gain a field', [ADA, BOB], [paid(FIXED), paid(BOB)]],
+  ])('are rejected if %s', (_name, before, after) => {
+    expect(failedFirst(before).refusalOf({ payees: after })).toContain('replaces more than one row');
   });
 
   it.each([
     ['one row is fixed', [ADA, BOB], [FIXED, BOB]],
-    ['all rows are fixed', [ADA, BOB], [FIXED, { ...BOB, sum: 21 }]],
-    ['all rows gain a field', [ADA, BOB], [paid(FIXED), paid(BOB)]],
-    ['a row gets values that another one keeps', [ADA, BOB], [{ ...BOB, name: 'Ada' }, paid(BOB)]],
-    [
-      'two rows exchange one of three fields',
-      [ADA, BOB],
-      [
-        { ...ADA, sum: 20 },
-        { ...BOB, sum: 10 },
-      ],
-    ],
+    ['another row has its fields in another order', [ADA, BOB], [FIXED, { sum: 20, ...BOB }]],
     ['a plain value becomes that of another row', ['EURO', 'EUR'], ['EUR', 'EUR']],
   ])('are accepted if %s', (_name, before, after) => {
     expect(failedFirst(before).retry({ payees: after }).inputs).toMatchObject([{ payee: after[0] }]);
   });
 
-  it('may move if the item is given too', () => {
-    const scene = failedFirst([ADA, BOB]).retry({ payees: [paid(BOB), FIXED], payee: FIXED });
-    expect(scene.inputs).toMatchObject([{ payee: FIXED }]);
-  });
-
-  it('are rejected if a sequential loop would reach a processed row again', () => {
-    const [cy, di] = [{ name: 'Cy' }, { name: 'Di' }];
-    const scene = new Scene(task(`${LOOP} loop.sequential=true`), { payees: [BOB, ADA, cy, di] }, platform)
-      .finish()
-      .fail();
-    expect(scene.refusalOf({ payees: [cy, FIXED, paid(BOB), di] })).toContain('process payees[1] twice');
-    expect(scene.refusalOf({ payees: [BOB, cy, FIXED, di], payee: FIXED })).toContain(
-      'process payees[2] twice',
-    );
-    expect(scene.retry({ payees: [paid(BOB), FIXED, di, cy] }).finish().inputs).toMatchObject([
-      { payee: di },
-    ]);
-  });
-
-  it('are found if they were moved before the correction', () => {
-    const scene = failedFirst([ADA, BOB]);
-    const moved = { payees: [paid(BOB), FIXED] };
-    const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
-    scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify(moved) });
-    expect(scene.retry({}, { refresh: ['payee'] }).inputs).toMatchObject([{ payee: FIXED }]);
-  });
-
-  it('never repeat a failed input mapping with another row', () => {
-    const rows = { payees: [{ ...ADA, iban: null }, BOB] };
-    const scene = new Scene(task(`${LOOP} in.iban=${ASSERTED}`), rows, platform).finish();
-    const moved = { payees: [paid(BOB), FIXED] };
-    if (platform === '8.3.0') expect(scene.refusalOf(moved)).toContain('process payees[2] twice');
-    expect(scene.retry(platform === '8.3.0' ? { payees: [FIXED, paid(BOB)] } : moved).inputs).toMatchObject([
-      { iban: 'DE11' },
-    ]);
+  it('are found if they were moved before the correction, but only by their exact values', () => {
+    const moved = (payees) => {
+      const scene = failedFirst([ADA, BOB]);
+      const [{ processInstanceKey: scopeKey }] = scene.rows('jobs');
+      scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, { scopeKey, variables: JSON.stringify({ payees }) });
+      return scene;
+    };
+    expect(moved([BOB, ADA]).retry({ payees: [BOB, FIXED] }).inputs).toMatchObject([{ payee: FIXED }]);
+    expect(moved([paid(ADA)]).reasonOf({ payees: [FIXED] })).toMatchObject({ problem: 'UNMATCHED' });
   });
 });
 
@@ -538,7 +493,7 @@ describe('a dropped field', () => {
 describe('a new name that differs from a variable only by case', () => {
   it.each([task(), task(IBAN), inSubProcess(IBAN)])('is rejected (%#)', (body) => {
     expect(new Scene(body).fail().refusalOf({ Payee: NEW.payee })).toContain(
-      "'Payee' would be a new variable, but 'pay' sees 'payee'",
+      "'Payee' would be new, but 'pay' sees 'payee'",
     );
   });
 

@@ -92,6 +92,7 @@ describe('decisions', () => {
   /** Evaluates the decision in a new engine that has replayed these records. */
   function evaluateAfter(records: readonly AnyRecord[]) {
     const engine = new Engine(new EngineState(1), driver.engine.environment);
+    engine.state.featureLevel.raise(driver.state.featureLevel.current);
     for (const record of records) engine.replay(record);
     const last = records[records.length - 1];
     if (last === undefined) throw new Error('Expected the log to have records');

@@ -19,7 +19,6 @@ const TIMERS = file(
 );
 const FORM = file('f.form', '{"id":"f"}');
 const SCRIPT = file('bot.rpa', '{"id":"bot"}');
-const olderCluster = () => new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 - 1 });
 
 const createdVersions = (driver) =>
   driver.records.filter(({ intent, value }) => intent === 'CREATED' && 'versionTag' in value);
@@ -60,29 +59,11 @@ it.each([
   },
 );
 
-it('records no key during an upgrade, and takes those versions as duplicates afterwards', () => {
-  const driver = olderCluster();
+it('takes the versions of an older release, which have no key, as duplicates', () => {
+  const driver = new EngineDriver();
   driver.deploy([TIMERS, dmn(''), FORM]);
-  driver.finishUpgrade();
+  driver.restartOnLogOf(FEATURE_LEVELS.ENGINE_OF_8_9 - 1);
   driver.deploy([TIMERS, dmn(''), FORM]);
 
   expect(createdVersions(driver).map(({ value }) => value.deploymentKey)).toEqual([NO_KEY, NO_KEY, NO_KEY]);
-});
-
-it.each([
-  [file('p.bpmn', modelToXml('process p versionTag=v1\nstart: startEvent')), '<default>'],
-  [dmn('<extensionElements><zeebe:versionTag value="v1" /></extensionElements>'), '<default>'],
-  [file('f.form', '{"id":"f","versionTag":"v1"}'), '<default>'],
-  [SCRIPT, '<default>'],
-  [TIMERS, 'blue'],
-])('deploys what an older broker cannot store only after the upgrade (%#)', (resource, tenantId) => {
-  const driver = olderCluster();
-  const deploy = () => driver.send('DEPLOYMENT', 'CREATE', NO_KEY, { resources: [resource], tenantId });
-
-  expect(deploy()).toMatchObject({
-    rejectionType: 'INVALID_STATE',
-    reason: expect.stringContaining('Finish the upgrade'),
-  });
-  driver.finishUpgrade();
-  expect(deploy().kind).toBe('accepted');
 });

@@ -46,8 +46,8 @@ describe('the items of failed jobs', () => {
       { 'v.rows[1].n': 5, 'v.ids[1]': 5 },
       [5],
     ],
-    ['a list that gets a new first row', 'v', [1, 2], { v: [5, 1, 2] }, [1, 2]],
-    ['a filtered list that gets a new first row', 'v[item > 0]', [1, 2], { v: [0, 2, 1] }, [1, 2]],
+    ['several plain rows', 'v', [1, 2], { 'v[1]': 5, 'v[2]': 6 }, [5, 6]],
+    ['a factor of all rows', 'for n in v.all return n * v.k', { all: [1, 2], k: 1 }, { 'v.k': 5 }, [5, 10]],
     ['a context that reads its own field', '{all: v, rows: all}.rows', [1, 2], { 'v[2]': 5 }, [1, 5]],
   ])('follow an edit of %s', (_, collection, v, edits, items) => {
     expect(itemsIn(new Scene(task(over(collection)), { v }).fail().retry(edits))).toEqual(items);
@@ -67,7 +67,7 @@ describe('the items of failed jobs', () => {
     const scene = new Scene(task(DUE), { items: [row('a'), row('b')] }).fail();
     const edits = { 'items[1].due': false };
     expect(scene.correct(edits).reason).toMatchObject(KEPT_ITEM);
-    expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual([row('a', { due: false }), row('b')]);
+    expect(itemsIn(scene.retry(edits, { isForced: true }))).toEqual([row('a'), row('b')]);
   });
 
   it('follow a replaced list whose filter selects the same positions', { tags: 'long' }, () => {
@@ -80,24 +80,46 @@ describe('the items of failed jobs', () => {
     expect(itemsIn(scene.retry({ 'items[1].price': 5 }))).toEqual([row('a', { price: 5, page: 2 })]);
   });
 
-  it('stay with their rows if a later row is removed', () => {
-    const scene = new Scene(task(`${LOOP} ${SEQUENTIAL}`), { items: [1, 2, 3] }, '8.3.0').fail();
-    expect(itemsIn(scene.retry({ 'items[1]': 5, 'items[2]': UNSET }))).toEqual([5]);
-    expect(itemsIn(scene.finish())).toEqual([3]);
-  });
-
   tableTest([
     ['two rows of a filtered list are equal', 'v[item > 0]', [1, 1], { 'v[1]': 5 }, [5, 1]],
     ['two lists have an equal row', 'concatenate(v.a, v.b)', { a: [1], b: [1] }, { 'v.a[1]': 5 }, [5, 1]],
-    ['a longer list no longer has their row', 'v', [1, 2], { v: [5, 2, 3] }, [5, 2]],
-    ['their filter selects another row', 'v.rows[item = v.id]', { rows: [1, 2], id: 1 }, { 'v.id': 2 }, [2]],
-    ['another list is chosen', 'get or else(v.a, v.b)', { a: null, b: [1] }, { 'v.a': [5] }, [5]],
-    ['a slice moves', 'sublist(v.rows, v.at, 2)', { rows: [1, 2, 3], at: 1 }, { 'v.at': 2 }, [2, 3]],
-    ['a sorted list is replaced', 'sort(v, function(a, b) a < b)', [2, 1], { v: [1, 5] }, [1, 5]],
     ['an appended value equals a row', 'append(v.rows, v.x)', { rows: [2], x: 2 }, { 'v.x': 5 }, [2, 5]],
   ])('take the value at their position if %s', (_, collection, v, edits, items) => {
     const scene = new Scene(task(over(collection)), { v }).fail();
     expect(itemsIn(scene.retry(edits))).toEqual(items);
+  });
+
+  tableTest([
+    ['their list gets a new first row', 'v', [1, 2], { v: [5, 1, 2] }, 'LENGTH'],
+    ['plain rows exchange their values', 'v', [1, 2], { 'v[1]': 2, 'v[2]': 1 }, 'ORDER'],
+    ['a sorted list is replaced', 'sort(v, function(a, b) a < b)', [2, 1], { v: [1, 5] }, 'ORDER'],
+    [
+      'their filter selects another row',
+      'v.rows[item = v.id]',
+      { rows: [1, 2], id: 1 },
+      { 'v.id': 2 },
+      'SELECTION',
+    ],
+    ['another list is chosen', 'get or else(v.a, v.b)', { a: null, b: [1] }, { 'v.a': [5] }, 'SELECTION'],
+    ['a slice moves', 'sublist(v.rows, v.at, 2)', { rows: [1, 2, 3], at: 1 }, { 'v.at': 2 }, 'SELECTION'],
+    ['a range moves', 'for n in v..(v + 1) return n', 1, { v: 2 }, 'SELECTION'],
+    [
+      'the entries of a list in the model are exchanged',
+      '[v.a, v.b]',
+      { a: 1, b: 2 },
+      { v: { a: 2, b: 1 } },
+      'SELECTION',
+    ],
+    [
+      'computed rows are sorted anew',
+      'for n in sort(v, function(a, b) a < b) return n * 10',
+      [1, 2],
+      { 'v[1]': 5 },
+      'SELECTION',
+    ],
+  ])('reject the change if %s', (_, collection, v, edits, problem) => {
+    const scene = new Scene(task(over(collection)), { v }).fail();
+    expect(scene.correct(edits).reason).toMatchObject({ ...KEPT_ITEM, problem });
   });
 
   tableTest([
@@ -147,24 +169,9 @@ describe.each(['8.3.0', '8.9.0'])('a failed input mapping in a loop of %s', (pla
     expect(failed(loop).correct(edits).reason).toMatchObject(KEPT_ITEM);
   });
 
-  it('gets its edited row if a later row enters the filter', () => {
-    expect(itemsIn(failed(DUE).retry({ ...PRICED, 'items[3].due': true })).at(-1)).toEqual(
-      row('b', { price: 5 }),
-    );
-  });
-
-  it('is not repeated with another row if an earlier change has removed a row', { tags: 'long' }, () => {
-    const scene = failed(LOOP);
-    scene.edit({ 'items[1]': UNSET }, { isForced: true });
-    if (platform === '8.3.0') expect(scene.correct({ 'items[1].price': 5 }).reason).toMatchObject(KEPT_ITEM);
-    else expect(itemsIn(scene.retry({ 'items[1].price': 5 }))).toContainEqual(row('b', { price: 5 }));
-  });
-
   it('shows the item that its retry gets', { tags: 'long' }, () => {
-    const scene = failed(DUE);
-    const { variables } = scene.correct({ 'items[2].due': false, 'items[3].due': true });
-    expect(JSON.parse(variables.find(({ name }) => name === 'item').after)).toEqual(row('c'));
-    expect(itemsIn(scene.retry({}, { isForced: true })).at(-1)).toEqual(row('c'));
+    const { variables } = failed(DUE).correct(PRICED);
+    expect(JSON.parse(variables.find(({ name }) => name === 'item').after)).toEqual(row('b', { price: 5 }));
   });
 });
 
@@ -176,6 +183,7 @@ describe('a sequential loop that filters its list at each step', () => {
   tableTest([
     ['skip a row', [A, B, C], { 'items[1].due': false }],
     ['repeat a row', [LATER, A, B, C], { 'items[1].due': true }],
+    ['take a new row', [A, B, LATER], { 'items[3].due': true }],
     ['repeat its last row', [LATER, A, B], { 'items[1].due': true }],
   ])('rejects an edit that would make it %s', (_, items, edits) => {
     expect(failedAtB(items).correct(edits).reason).toMatchObject(KEPT_ITEM);
@@ -203,25 +211,12 @@ describe('a sequential loop that filters its list at each step', () => {
     const scene = new Scene(task(loop), { items }, '8.3.0').finish().fail();
     expect(scene.correct({ 'items[1].price': 9, 'items[3].price': 0 }).reason).toMatchObject(KEPT_ITEM);
   });
-
-  it('goes on with a later row that enters the filter', () => {
-    const scene = failedAtB([A, B, LATER]).retry({ 'items[2].price': 5, 'items[3].due': true });
-    expect([itemsIn(scene), itemsIn(scene.finish())]).toEqual([[row('b', { price: 5 })], [row('later')]]);
-  });
 });
 
 describe('a sequential loop that has stored its items', () => {
   const failedAtSecond = (collection: string, v: object) =>
     new Scene(task(`${over(collection)} ${SEQUENTIAL}`), { v }).finish().fail();
   const SORTED = 'sort(v, function(a, b) a < b)';
-
-  tableTest([
-    ['a slice', 'sublist(v, 1, 2)', [1, 2, 3], { 'v[1]': UNSET }],
-    ['a sorted list that is replaced', `sublist(${SORTED}, 1, 2)`, [3, 1, 2], { v: [3, 2] }],
-  ])('names the row of %s that it will not take', (_, collection, v, edits) => {
-    const { kept } = failedAtSecond(collection, v).correct(edits);
-    expect(kept).toMatchObject([{ rows: { problem: 'NOT_TAKEN', count: 1 } }]);
-  });
 
   it('keeps its order if an edit moves its row', { tags: 'long' }, () => {
     const scene = failedAtSecond(SORTED, [1, 2, 3]).retry({ 'v[2]': 9 });

@@ -1,5 +1,5 @@
 // The paths that locate an element or an incident among scopes and called processes (spec 03 §13.1).
-import { FEATURE_LEVELS, recordToJson } from '@grevy/protocol';
+import { recordToJson } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -78,16 +78,6 @@ function run(driver: EngineDriver, model: string, processId: string) {
   driver.create(processId, JSON.stringify({ name: processId }));
   return driver.records.filter(({ intent }) => intent === 'ELEMENT_ACTIVATING');
 }
-
-it('writes no paths while an older broker may follow', () => {
-  const activations = run(
-    new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 }),
-    SHIPPING,
-    'shipping',
-  );
-
-  expect(activations.map(pathsOf)).toEqual(Array(3).fill([[], [], []]));
-});
 
 it('leaves the paths of a very deep element empty', () => {
   const driver = new EngineDriver({ limits: { maxCallDepth: MAX_ELEMENT_PATH_LENGTH / 2 + 2 } });

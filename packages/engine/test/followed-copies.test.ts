@@ -296,8 +296,8 @@ describe('the copies of a running step', () => {
   });
 
   it.each([
-    ['follow their position in a list of the same length', [{ price: 1 }, { price: 2 }], [1, 2], []],
-    ['stay with an equal row in a longer list', [{ price: 1 }, ...CASE.items], [10, 20], ['LOOP items pay']],
+    ['follow the one row that differs', [{ price: 10 }, { price: 2 }], [10, 2], []],
+    ['stay if a longer list is forced', [...CASE.items, { price: 1 }], [10, 20], ['LOOP items pay']],
     [
       'are named if the list has lost their row',
       [{ price: 10 }],

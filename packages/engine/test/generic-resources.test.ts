@@ -1,5 +1,4 @@
 // Any file deploys under its name, unless it looks like a misnamed model (spec 30 §6.4).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -46,14 +45,4 @@ it.each([
 
 it('still reads BPMN from an .xml file', () => {
   expect(new EngineDriver().deploy([file('p.xml', BPMN)]).record.value.processesMetadata).toHaveLength(1);
-});
-
-it('takes a generic file only after a rolling upgrade has ended', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.GREVY_1_1 });
-  expect(driver.deploy([file('letter.md', 'a')])).toMatchObject({
-    kind: 'rejected',
-    reason: expect.stringContaining('upgrade'),
-  });
-  driver.finishUpgrade();
-  expect(driver.deploy([file('letter.md', 'a')]).record.value.resourceMetadata).toHaveLength(1);
 });

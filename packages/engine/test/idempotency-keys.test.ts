@@ -1,5 +1,5 @@
 // A repeated start gets the original response, and starts nothing (spec 30 §7.5).
-import { FEATURE_LEVELS, keyToText, NO_KEY } from '@grevy/protocol';
+import { keyToText, NO_KEY } from '@grevy/protocol';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { describe, expect, it } from 'vitest';
@@ -182,12 +182,6 @@ describe('a retained business ID', () => {
     expect(start(unkeyed('A-2')).kind).toBe('accepted');
     driver.now += 1_000;
     expect(start(unkeyed('A-1')).kind).toBe('accepted');
-  });
-
-  it('is rejected by name during a rolling upgrade', () => {
-    const { start } = orders({ environment, featureLevel: FEATURE_LEVELS.GREVY_1_5 });
-    expect(start(unkeyed('A-1')).reason).toContain('The retention of business IDs cannot be used');
-    expect(start(unkeyed('')).kind).toBe('accepted');
   });
 });
 

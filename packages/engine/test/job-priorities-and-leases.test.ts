@@ -1,5 +1,5 @@
 // What the transcripts cannot show: several tenants, the count of skipped jobs, and a cluster that is being upgraded.
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -58,24 +58,4 @@ it('orders the jobs of several tenants, leased or not, by priority and then by a
   expect(engine.postCommitTasks.at(-1)).toEqual({ kind: 'jobs-skipped', jobType: 't', count: 2 });
   engine.advance(1_001);
   expect(poll(true)).toEqual(['b3', 'a2', 'b2', 'b0', 'a0', 'a-1']);
-});
-
-it('writes no priority, lease or place of a secret before every broker can read them', () => {
-  const stream = { streamId: 1, worker: 'w', timeoutMs: 1_000, fetchVariables: [], withLease: true };
-  const engine = new EngineDriver({
-    featureLevel: FEATURE_LEVELS.HARDENING,
-    environment: { jobStreams: { streamFor: () => stream } },
-  });
-  engine.deploy([fileWith('')]);
-  engine.create('p');
-  const job = engine.records.findLast(({ valueType }) => valueType === 'JOB');
-
-  expect(job).toMatchObject({ valueType: 'JOB', intent: 'CREATED' });
-  for (const response of [
-    engine.deploy([fileWith('jobPriority=1')]),
-    engine.deploy([fileWith('in.a="=camunda.secrets.A"')]),
-    engine.send('JOB', 'UPDATE', job.key, { changedAttributes: ['priority'] }),
-  ]) {
-    expect(response.reason).toContain('Finish the upgrade');
-  }
 });

@@ -1,9 +1,6 @@
 // A migration reports all that an active element keeps of its old model, and each remedy removes its finding (spec 30 §8.6).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
-import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
-import { modelToXml } from '@grevy/test-support/models/model-language';
+import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { variablesOfJob } from '../src/behaviours/jobs/jobs.js';
 import { isSameDeclaration } from '../src/commands/process-instance-migration/same-declaration.js';
 import { listenerResult } from '@grevy/protocol';
 import { JOB, LOOP, modelOf, RECREATE, sceneOf, TASK, UPDATE, VARIABLES } from './support/changed-element.js';
@@ -498,38 +495,6 @@ describe('a task that is updated', () => {
       /For a job-based task, create its job anew/,
     );
   });
-});
-
-it('writes only records of 1.4 until the upgrade is finished', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.GREVY_1_4 });
-  const deploy = (model: string) =>
-    driver.deploy([{ resourceName: 'p.bpmn', resource: Buffer.from(modelToXml(model)) }]);
-  deploy(modelOf(`${JOB} in.x="=1" in.y="=1"`));
-  const keys = [1, 2].map(() => driver.create('p').record.value.processInstanceKey);
-  deploy(modelOf(`${JOB} in.x="=2"`).replace('process p', 'process q'));
-  const { processDefinitionKey: targetProcessDefinitionKey } = driver.state.latestProcess(
-    'q',
-    '<default>',
-  ).value;
-
-  for (const [index, fields] of [{}, RECREATE].entries()) {
-    const value = {
-      processInstanceKey: keys[index],
-      targetProcessDefinitionKey,
-      mapsEqualIds: true,
-      ...fields,
-    };
-    expect(driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', NO_KEY, value).reason).toBeUndefined();
-  }
-
-  expect(
-    [...driver.state.jobs.entries()].map(([, { value }]) =>
-      JSON.parse(variablesOfJob(driver.state, value, [])),
-    ),
-  ).toEqual([
-    { x: 1, y: 1 },
-    { x: 2, y: null },
-  ]);
 });
 
 it('compares the process that a called instance runs now, after that instance was migrated', () => {

@@ -1,5 +1,5 @@
 // A signal for which more elements wait than one batch can trigger.
-import { FEATURE_LEVELS, NO_KEY, recordInFormat } from '@grevy/protocol';
+import { NO_KEY, recordInFormat } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
@@ -122,13 +122,4 @@ test('another partition triggers all its instances and acknowledges the signal',
   expectEachTriggeredOnce(second);
   expect(completed(second, 'started')).toEqual([]);
   expect(first.records.at(-1)).toMatchObject({ intent: 'FINISHED', value: { valueType: 'SIGNAL' } });
-});
-
-test('the signal is rejected as a whole if older brokers could not read the further commands', () => {
-  const featureLevel = FEATURE_LEVELS.ENGINE_OF_8_9 - 1;
-  const driver = waiting('once', new EngineDriver({ limits, featureLevel }));
-
-  expect(broadcast(driver)).toMatchObject({ rejectionType: 'EXCEEDED_BATCH_RECORD_SIZE' });
-
-  expect(completed(driver, 'wait')).toEqual([]);
 });

@@ -1,5 +1,5 @@
 // Migrations and modifications of instances that fit into no batch (ADR 271).
-import { FEATURE_LEVELS, moveInstruction, NO_KEY } from '@grevy/protocol';
+import { moveInstruction, NO_KEY } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 import { batchOperationSteps, pendingSubscriptions } from '../src/index.js';
@@ -25,8 +25,8 @@ const WITH_TIMER = MAILING.replace(
   'late: boundaryEvent attachedTo=send timeDuration="=if item > 400 then wait else hour"\nf1:',
 );
 
-function mailing({ n = N, maxBatchBytes = 20_000, featureLevel = undefined, models = [MAILING] } = {}) {
-  const scene = new InstanceScene(models, { featureLevel, limits: { maxBatchBytes } });
+function mailing({ n = N, maxBatchBytes = 20_000, models = [MAILING] } = {}) {
+  const scene = new InstanceScene(models, { limits: { maxBatchBytes } });
   const key = scene.start('mailing', { n, k: 'k', wait: 'PT1H', hour: 'PT1H' });
   const source = scene.state.instanceOf(key).value.processDefinitionKey;
   const target = scene.deployModel(
@@ -72,10 +72,9 @@ function together(scene, send) {
   scene.resume();
 }
 
-test('a migration that fits a compact batch is atomic, also during a rolling upgrade', () => {
+test('a migration that fits a compact batch is atomic', () => {
   const { scene, target, migrate, definitions } = mailing({
     n: 100,
-    featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10,
   });
 
   expect(migrate('CHECK').kind).toBe('accepted');
@@ -115,13 +114,6 @@ test('a larger migration creates each changed job anew', () => {
 
   expect(scene.written('SUSPENDED')).toMatchObject([{ processInstanceKey: key }]);
   expect(jobsOf(scene)).toEqual(Array(N).fill('post ACTIVATABLE'));
-});
-
-test('a repair that needs parts is rejected during a rolling upgrade', () => {
-  const { source, migrate, modify, definitions } = mailing({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
-  for (const { reason } of [migrate(), modify({ terminateInstructions: [terminate('each')] })])
-    expect(reason).toContain('exceeds the maximum batch size');
-  expect(definitions()).toEqual([source]);
 });
 
 test('an instance that was suspended stays suspended', () => {

@@ -1,5 +1,6 @@
-// A change of a list is judged by the rows that its loop has finished, is running and will still take (spec 13 §9.7).
+// While a loop runs, its lists keep their length and their order (spec 13 §9.7).
 import { FEATURE_LEVELS, requiredFeatureLevel } from '@grevy/protocol';
+import { formatCorrectionReason } from '@grevy/protocol/correction-words';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { describe, expect, it } from 'vitest';
 import { called, editOf, inSubProcess, keptIn, LOOP, Scene, task, UNSET } from './support/edit-scene.js';
@@ -13,7 +14,8 @@ const failedAtB = (body: string, platform = '8.9.0') =>
   new Scene(body, { items: [A, B, C] }, platform).finish().fail();
 const whole = (values: object, fields = {}) => ({ variables: JSON.stringify(values), ...fields });
 const formatRows = (rows) => `${rows.problem} ${rows.names.join()}`;
-const faultsIn = ({ reason }) => reason?.rows.map(formatRows);
+const faultIn = ({ reason }) => reason && `${reason.problem} ${reason.list}`;
+const ALL = { refreshesCopies: true };
 const warningsIn = ({ kept }) => kept.flatMap(({ rows }) => (rows ? formatRows(rows) : []));
 
 function remainingItems(scene): object[] {
@@ -25,133 +27,138 @@ function remainingItems(scene): object[] {
 describe.each(['8.3.0', '8.9.0'])('a sequential loop of %s that has paid A and fails at B', (platform) => {
   const failed = () => failedAtB(task(SEQUENTIAL), platform);
 
-  it('rejects another order in the same words, however it is written', () => {
-    const faults = ['TWICE items[1]', 'SKIPPED items[3]'];
-    expect(faultsIn(failed().correct({ items: [C, FIXED, A] }))).toEqual(faults);
-    expect(faultsIn(failed().correct({}, whole({ items: [C, FIXED, A] })))).toEqual(faults);
-    expect(faultsIn(failed().correct({ 'items[1]': C, 'items[3]': A }))).toEqual(faults);
-    expect(faultsIn(failed().edit({ items: [C, B, A] }, { refreshesCopies: true }))).toEqual(faults);
+  it('rejects another order, however it is written', () => {
+    expect(faultIn(failed().correct({ items: [C, FIXED, A] }))).toBe('ORDER items');
+    expect(faultIn(failed().correct({}, whole({ items: [A, C, B] })))).toBe('ORDER items');
+    expect(faultIn(failed().correct({ 'items[1]': C, 'items[3]': A }))).toBe('ORDER items');
+    expect(faultIn(failed().edit({ items: [C, B, A] }))).toBe('ORDER items');
   });
 
-  it('names the rows of a forced change in its report', () => {
-    const report = failed().correct({ items: [C, FIXED, A] }, { isForced: true });
-    expect(warningsIn(report)).toEqual(['TWICE items[1]', 'SKIPPED items[3]']);
-  });
-
-  it('never skips a row when a finished one is removed', () => {
+  it('rejects another length', () => {
     const scene = failed();
-    expect(faultsIn(scene.edit({ 'items[1]': UNSET }))).toEqual(
-      platform === '8.3.0' ? ['SKIPPED items[3]'] : undefined,
-    );
+    for (const edits of [{ 'items[1]': UNSET }, { 'items[3]': UNSET }, { items: [A, B, C, D] }, { items: 1 }])
+      expect([faultIn(scene.edit(edits)), faultIn(scene.correct(edits))]).toEqual([
+        'LENGTH items',
+        'LENGTH items',
+      ]);
     expect(remainingItems(scene.retry({}))).toEqual([B, C]);
   });
 
-  it('never pays a removed row', () => {
-    const scene = failed();
-    expect(faultsIn(scene.edit({ 'items[3]': UNSET }))).toEqual(
-      platform === '8.9.0' ? ['REMOVED items[3]'] : undefined,
+  it('takes a whole list that differs in one row', () => {
+    expect(remainingItems(failed().retry({ items: [A, B, D] }))).toEqual([B, D]);
+  });
+
+  it('does not tell by its verdict whether a masked value was guessed', () => {
+    const hidden = (row) => ({ ...row, iban: '(hidden)' });
+    const verdictOn = (first) =>
+      faultIn(
+        failed().correct(
+          {},
+          whole({ items: [first, FIXED, hidden(C)] }, { maskedVariables: ['iban'], keepsMaskedValues: true }),
+        ),
+      );
+    expect([A, { ...A, iban: 'guess' }, hidden(A)].map(verdictOn)).toEqual([
+      'ORDER items',
+      'ORDER items',
+      undefined,
+    ]);
+  });
+
+  it('says that a masked value counts as changed if it is given', () => {
+    const masks = { maskedVariables: ['iban'], keepsMaskedValues: true };
+    const { reason } = failed().correct({}, whole({ items: [A, B, C] }, masks));
+    expect(formatCorrectionReason(reason)).toContain('A masked value that you give counts as changed');
+  });
+
+  it('writes a forced list, and adjusts neither items nor the output collection', () => {
+    const scene = failedAtB(
+      task(`${SEQUENTIAL} loop.outputCollection=out loop.outputElement="=1"`),
+      platform,
     );
-    expect(faultsIn(scene.correct({ 'items[2]': UNSET }))).toContain('REMOVED items[2]');
+    const items = [A, FIXED, D, C];
+    const report = scene.correct({ items }, { ...ALL, isForced: true });
+    expect(report.changes.map(({ name }) => name)).toEqual(['items']);
+    expect(keptIn(report)).toEqual(expect.arrayContaining(['LOOP items pay', 'COPY item pay']));
+    expect(scene.inputs).toMatchObject([{ items, item: B, out: [1, null, null] }]);
+    expect(scene.written('INPUT_COLLECTION_EVALUATED')).toHaveLength(platform === '8.9.0' ? 1 : 0);
   });
 
-  it('takes a new row, or says that it will not, and never stores a longer list', () => {
-    const scene = failed();
-    const edited = { ...C, iban: 'new' };
-    const report = scene.correct({ items: [A, FIXED, edited, D] });
-    expect(warningsIn(report)).toEqual(platform === '8.9.0' ? ['NOT_TAKEN items[4]'] : []);
-    expect(
-      scene.written('INPUT_COLLECTION_EVALUATED').map(({ inputCollection }) => inputCollection.length),
-    ).toEqual(platform === '8.9.0' ? [3, 3] : []);
-    expect(remainingItems(scene.retry({}))).toEqual([FIXED, edited, ...(platform === '8.3.0' ? [D] : [])]);
+  it('refreshes as usual if force overrides nothing', () => {
+    expect(remainingItems(failed().retry({ items: [A, FIXED, C] }, { isForced: true }))).toEqual([FIXED, C]);
   });
 
-  it('lets a step that has only begun exchange its row with a later one', () => {
-    expect(remainingItems(failed().retry({ items: [A, C, FIXED] }))).toEqual([C, FIXED]);
-    const twoSteps = inSubProcess(SEQUENTIAL, `${task()}\n next: serviceTask type=next\n h: pay -> next`);
-    expect(faultsIn(failedAtB(twoSteps, platform).correct({ items: [B, A, C] }))).toContain('TWICE items[1]');
+  it('finds its rows after a worker has marked all of them', () => {
+    const marked = [A, B, C].map((row) => ({ ...row, isChecked: true }));
+    const scene = new Scene(task(SEQUENTIAL), { items: [A, B, C] }, platform)
+      .finish({ items: marked })
+      .fail();
+    scene.retry({ 'items[2].iban': 'right', 'items[3].iban': 'new' });
+    expect(remainingItems(scene).map(({ id, iban }) => `${id} ${iban}`)).toEqual(['B right', 'C new']);
   });
 });
 
-it('does not store a longer list for a loop whose items are too large to be stored', { tags: 'long' }, () => {
+it('edits the rows of a loop whose items are too large to be stored', { tags: 'long' }, () => {
   const items = [A, B, C].map((row) => ({ ...row, text: 'x'.repeat(10_000) }));
   const scene = new Scene(task(SEQUENTIAL), { items }, '8.9.0', { limits: { maxBatchBytes: 300_000 } })
     .finish()
     .fail();
   expect(scene.written('INPUT_COLLECTION_EVALUATED')).toMatchObject([{ isTooLarge: true }]);
-  expect(remainingItems(scene.retry({ items: [...items, D] })).map(({ id }) => id)).toEqual(['B', 'C']);
+  expect(remainingItems(scene.retry({ 'items[3].iban': 'new' })).map(({ iban }) => iban)).toEqual([
+    'DEB',
+    'new',
+  ]);
 });
 
-it('keeps the order of a list that was sorted once, although a worker has changed the ranks', () => {
-  const reranked = [A, B, C].map((row) => ({ ...row, rank: 4 - row.rank }));
-  const scene = new Scene(task(SORTED), { items: [A, B, C] }).finish({ items: reranked }).fail();
-  scene.retry({ 'items[2].iban': 'right', 'items[3].iban': 'new' });
-  expect(remainingItems(scene).map(({ id, iban }) => `${id} ${iban}`)).toEqual(['B right', 'C new']);
+describe('a loop whose list a worker has changed', () => {
+  it('does not guess the items of sorted rows that have other ranks', () => {
+    const reranked = [A, B, C].map((row) => ({ ...row, rank: 4 - row.rank }));
+    const scene = new Scene(task(SORTED), { items: [A, B, C] }).finish({ items: reranked }).fail();
+    expect(faultIn(scene.correct({ 'items[3].iban': 'new' }))).toBe('UNMATCHED items');
+    expect(remainingItems(scene.retry({ 'items[2].iban': 'right' }))).toEqual([FIXED, C]);
+  });
+
+  it('does not give an edit to the item that merely has the position of its row', () => {
+    const items = [C, B, A].map((row) => ({ ...row, isChecked: true }));
+    const scene = new Scene(task(SEQUENTIAL), { items: [A, B, C] }).finish({ items });
+    expect(faultIn(scene.edit({ 'items[3].iban': 'new' }, ALL))).toBe('UNMATCHED items');
+  });
 });
 
-it('rejects a row that takes the place of a stored one, unless the stored items are refreshed', () => {
-  const scene = new Scene(task(SEQUENTIAL), { items: [A, B, C] });
-  expect(faultsIn(scene.edit({ 'items[3]': D }))).toEqual(['REMOVED items[3]']);
-  scene.edit({ 'items[3]': D }, { refreshesCopies: true });
-  expect(remainingItems(scene)).toEqual([A, B, D]);
+it('rejects an edit of a list that the output collection hides and will replace', () => {
+  const scene = failedAtB(task(`${SEQUENTIAL} loop.outputCollection=items loop.outputElement="=item"`));
+  expect(faultIn(scene.edit({ 'items[3].iban': 'new' }, ALL))).toBe('OUTPUT items');
+  expect(remainingItems(scene.retry({ 'item.iban': 'right' }))).toEqual([FIXED, C]);
 });
 
-it('does not guess whether two rows have exchanged most of their fields or their places', () => {
+it('lets edits by path exchange fields, because the paths name the rows', () => {
   const swapped = [{ ...B, id: 'A' }, { ...A, id: 'B' }, C];
-  expect(faultsIn(failedAtB(task(LOOP)).correct({ items: swapped }))).toEqual(['TWICE items[1],items[2]']);
   const edits = { 'items[1].iban': B.iban, 'items[1].rank': 2, 'items[2].iban': A.iban, 'items[2].rank': 1 };
   expect(remainingItems(failedAtB(task(LOOP)).retry(edits))).toEqual(swapped.slice(1));
 });
 
-it('judges a loop that finds its row by the loop counter', { tags: 'long' }, () => {
-  const scene = failedAtB(task('loop.inputCollection="=items" in.to="=items[loopCounter].iban"'), '8.3.0');
-  expect(faultsIn(scene.correct({ items: [B, A, C] }))).toEqual(['TWICE items[1]', 'SKIPPED items[2]']);
-});
+describe('another list than the collection', () => {
+  const TURNS = 'loop.inputCollection="=turns" loop.inputElement=turn loop.sequential=true';
+  const reordered = (body: string) =>
+    faultIn(new Scene(body, { turns: [1, 2, 3], items: [A, B, C] }).edit({ items: [B, A, C] }, ALL));
+  const READS = task('in.to="=items[loopCounter].iban"');
+  const LATER =
+    'open: startEvent\n wait: userTask\n call: callActivity calls=child\n h: open -> wait\n i: wait -> call';
 
-describe('the output collection of a loop', () => {
-  const OUTPUT = 'loop.outputCollection=out loop.outputElement="=item.id"';
-  const failed = (loop = SEQUENTIAL, platform = '8.3.0') => failedAtB(task(`${loop} ${OUTPUT}`), platform);
-  const movedIn = ({ kept }) =>
-    kept.flatMap(({ name, rows, changedCount }) =>
-      rows?.problem === 'MOVED' && changedCount > 0 ? `${name} ${rows.names.join()}` : [],
-    );
-
-  it.each([
-    ['correct', { items: [A, FIXED, C, D] }, ['A', 'B', 'C', 'D']],
-    ['edit', { items: [A, B, C, D] }, ['A', 'B', 'C', 'D']],
-    ['correct', { 'items[3]': UNSET }, ['A', 'B']],
-    ['correct', { items: [A, B, C, D], 'out[1]': 'X' }, ['X', 'B', 'C', 'D']],
-  ])('gets the length of a list that is read at each step (%s, %#)', (command, edits, out) => {
-    const scene = failed();
-    const report = scene[command](edits);
-    expect(report.changes).toContainEqual(
-      expect.objectContaining({ kind: 'REFRESHED', name: 'out', changedCount: 1 }),
-    );
-    expect(movedIn(report)).toEqual([]);
-    remainingItems(scene.retry({}));
-    expect(JSON.parse(scene.written('CREATED').findLast(({ name }) => name === 'out').value)).toEqual(out);
+  tableTest([
+    ['by the loop counter', task(`${TURNS} in.to="=items[loopCounter].iban"`)],
+    ['by its item', task(`${TURNS} in.to="=items[turn].iban"`)],
+    ['under another name', inSubProcess(`${TURNS} in.rows="=items" in.n="=loopCounter"`)],
+    ['in a called process', called(TURNS, READS)],
+    ['in a process that it has yet to call', `${inSubProcess(TURNS, LATER)}\nprocess child\n${READS}`],
+  ])('keeps its order if the loop reads it %s', (_, body) => {
+    expect(reordered(body)).toBe('ORDER items');
   });
 
-  it('keeps its length if the loop takes no new row', () => {
-    for (const scene of [failed(SEQUENTIAL, '8.9.0'), failed(LOOP)]) {
-      const report = scene.correct({ items: [A, B, C, D] });
-      expect([report.changes.map(({ name }) => name).includes('out'), movedIn(report)]).toEqual([false, []]);
-    }
-  });
-
-  it.each([
-    [SEQUENTIAL, '8.9.0'],
-    [LOOP, '8.9.0'],
-    [LOOP, '8.3.0'],
-  ])('is named if its positions will not match the list (%s, %s)', (loop, platform) => {
-    const moved = (edits: object) => movedIn(failed(loop, platform).correct(edits));
-    expect(moved({ items: [B, A, C] })).toEqual(['out items[1],items[2]']);
-    expect(moved({ items: [D, A, B, C] })).toEqual(['out items[1],items[2],items[3]']);
-    expect(moved({ items: [A, FIXED, C] })).toEqual([]);
-  });
-
-  it('is not named if the loop follows the new order', () => {
-    for (const platform of ['8.3.0', '8.9.0'])
-      expect(movedIn(failed(SEQUENTIAL, platform).correct({ items: [A, C, B] }))).toEqual([]);
+  tableTest([
+    ['does not read it', task(`${TURNS} in.n="=loopCounter"`)],
+    ['only looks values up in it', task(`${TURNS} in.to="=items[rank = turn].iban"`)],
+  ])('may change if the loop %s', (_, body) => {
+    expect(reordered(body)).toBeUndefined();
   });
 });
 
@@ -186,11 +193,23 @@ describe('an edit of a loop item', () => {
     expect(sources({ 'item.id': 'x42' }, ['pin'])).toEqual(['SOURCE items p']);
   });
 
-  it('stays in an item that differs from its row, or whose key it names', () => {
+  it('changes its row if it names the scope of the item, as the dialogs do', () => {
+    for (const command of ['correct', 'edit']) {
+      const scene = new Scene(task(LOOP), { items: [B] }).fail();
+      const scopeKey = scene.keyOf('pay');
+      scene[command](
+        {},
+        { edits: [editOf('item.iban', '"right"', { scopeKey })], ...(command === 'edit' && { scopeKey }) },
+      );
+      expect(scene.inputs).toMatchObject([{ item: FIXED, items: [FIXED] }]);
+    }
+  });
+
+  it('stays in an item that differs from its row, or if it is local', () => {
     const changed = new Scene(task(LOOP), { items: [B] }).fail({ item: { ...B, page: 2 } });
     expect(keptIn(changed.correct({ 'item.iban': 'right' }))).toEqual(['SOURCE items p']);
     const named = new Scene(task(LOOP), { items: [B] }).fail();
-    named.correct({}, { edits: [editOf('item.iban', '"right"', { scopeKey: named.keyOf('pay') })] });
+    named.edit({ 'item.iban': 'right' }, { scopeKey: named.keyOf('pay'), updateSemantics: 'LOCAL' });
     expect([changed.case.items, named.case.items]).toEqual([[B], [B]]);
   });
 });
@@ -301,22 +320,6 @@ it('names the variable of a called process that its caller has changed since', (
   expect(keptIn(scene.correct({}))).toEqual([]);
   scene.edit({ 'customer.iban': 'new' });
   expect(keptIn(scene.correct({}))).toEqual(['CALLED_PROCESS customer child']);
-});
-
-it('keeps the row of the last item when a list in another order is sent twice', () => {
-  const scene = new Scene(task(SEQUENTIAL), { items: [A, B, C] }).finish().finish().fail();
-  scene.correct({ items: [A, C, B] });
-  expect(remainingItems(scene.retry({ items: [A, C, B] }))).toEqual([C]);
-});
-
-it('does not take a new row for an edited one because the two have one value in common', () => {
-  const scene = new Scene(task(LOOP), {
-    items: [
-      { ...A, amount: 5 },
-      { ...B, amount: 7 },
-    ],
-  });
-  expect(faultsIn(scene.edit({ 'items[2]': { ...C, amount: 7 } }))).toEqual(['REMOVED items[2]']);
 });
 
 it('refreshes an item whose rank a worker has changed in the list, although another edit changes nothing', () => {

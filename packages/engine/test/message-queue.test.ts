@@ -1,5 +1,4 @@
 // Messages in quick succession have the same effect wherever their receivers are (ADR 106).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { partitionedScene } from './support/partitioned-scene.js';
 
@@ -109,15 +108,6 @@ it('rejects a message that would be too large for its delivery', () => {
   start();
   publish('note');
   expect(publish('note', { variables: JSON.stringify({ text: 'x'.repeat(40_000) }) }).kind).toBe('rejected');
-});
-
-it('delivers buffered messages without a queue during an upgrade', () => {
-  const { start, publish, caught } = partitionedScene(3, NOTES, {
-    featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10,
-  });
-  start();
-  for (const name of ['note', 'note']) publish(name, { timeToLive: 1000 });
-  expect(caught()).toBe('note note');
 });
 
 it.each([1, 3])('accepts the largest buffered message behind another one on %i partitions', (count) => {

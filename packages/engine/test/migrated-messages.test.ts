@@ -1,10 +1,7 @@
 // A migration to another process takes along what messages know by the id of the process (spec 30 §8.5).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
-import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { MigrationScene } from './support/migration-scene.js';
 import { strangersIn } from './support/one-definition.js';
-import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const BUFFERED = 'ttl=60000';
 const startedBy = (id: string, message?: string) => `
@@ -151,23 +148,6 @@ describe.each([1, 3])('on %i partitions', (partitionCount) => {
       expect(scene.active('paid')).toHaveLength(1);
     });
   });
-});
-
-it('an instance with a start lock stays in its process until the upgrade is finished', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 });
-  for (const id of ['claim', 'dispute'])
-    driver.deploy([{ resourceName: id + '.bpmn', resource: Buffer.from(modelToXml(startedBy(id, id))) }]);
-  driver.send('MESSAGE', 'PUBLISH', NO_KEY, { name: 'claim', correlationKey: 'k', timeToLive: 0 });
-  const [[key]] = driver.state.messageStartEventSubscriptions.locks.entries();
-  const { processDefinitionKey } = driver.state.latestProcess('dispute', '<default>').value;
-
-  const { reason } = driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, {
-    processInstanceKey: key,
-    targetProcessDefinitionKey: processDefinitionKey,
-    mapsEqualIds: true,
-  });
-
-  expect(reason).toMatch(/the correlation key of its start message.*Finish the upgrade/);
 });
 
 it('the search for rows that a migration has left behind finds a start lock', () => {

@@ -1,9 +1,6 @@
 // A user task migrates while one of its changes waits for a listener (spec 31 §9).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { OperatedInstance } from '@grevy/test-support/engine/operated-instance';
-import { modelToXml } from '@grevy/test-support/models/model-language';
 
 const model = (id: string, listeners: string) => `process ${id}
   start: startEvent
@@ -55,23 +52,4 @@ it.each([
   while (!instance.jobs.includes('next')) instance.play('listener review');
 
   expect(instance.events('JOB', 'CREATED').filter(({ value }) => value.type === 'global')).toHaveLength(1);
-});
-
-it('waits for the end of a rolling upgrade, because an older follower would drop the change', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 });
-  for (const id of ['p', 'q'])
-    driver.deploy([
-      { resourceName: `${id}.bpmn`, resource: Buffer.from(modelToXml(model(id, 'creating:a'))) },
-    ]);
-  const { processInstanceKey } = driver.create('p').record.value;
-  const migrate = () =>
-    driver.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', processInstanceKey, {
-      processInstanceKey,
-      targetProcessDefinitionKey: driver.state.latestProcess('q', '<default>').value.processDefinitionKey,
-      mappingInstructions: [{ sourceElementId: 'review', targetElementId: 'review' }],
-    });
-
-  expect(migrate()).toMatchObject({ rejectionType: 'INVALID_STATE' });
-  driver.finishUpgrade();
-  expect(migrate().kind).toBe('accepted');
 });

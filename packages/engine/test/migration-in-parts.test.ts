@@ -1,6 +1,6 @@
 // Migrations and modifications that need several batches (ADR 271). `large-repairs.system.test.ts` has the large sizes.
 // @module-tag long
-import { FEATURE_LEVELS, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, test } from 'vitest';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 
@@ -107,18 +107,15 @@ test('between the parts, neither a second migration nor the deletion of the targ
   expect(jobsOf(scene)).toEqual(['post ACTIVATABLE']);
 });
 
-test('a large dry run has the answer of the migration, before and after a rolling upgrade', () => {
-  const { scene, key, target } = mailing(1_200, { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
+test('a large dry run has the answer of the migration', () => {
+  const { scene, key, target } = mailing(1_200);
   const plan = { processInstanceKey: NO_KEY, targetProcessDefinitionKey: target, mapsEqualIds: true };
   const check = (fields = {}) =>
     scene.send('PROCESS_INSTANCE_MIGRATION', 'CHECK', key, { ...plan, ...fields });
-  expect(check().reason).toContain('the size exceeds the maximum batch size');
 
-  scene.finishUpgrade();
-
-  expect(check({ reportsChangedJobs: true }).record).toMatchObject({
+  expect(check({ reportsKeptProperties: true }).record).toMatchObject({
     intent: 'CHECKED',
-    value: { changedJobs: [{ elementId: 'send', kept: 'send', target: 'post' }] },
+    value: { keptProperties: [{ elementId: 'send', kept: 'send', target: 'post' }] },
   });
   expect(jobsOf(scene)).toEqual(['send ACTIVATABLE']);
 });

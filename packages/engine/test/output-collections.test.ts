@@ -1,34 +1,28 @@
 // Long output collections are logged item by item (ADR 244).
-import { FEATURE_LEVELS, isListUpdate, listWindowEnd, UpdatedLists } from '@grevy/protocol';
+import { isListUpdate, listWindowEnd, UpdatedLists } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { completeItems, startLongLoop } from '@grevy/test-support/engine/long-loop';
+import { completeItems, listsAfter, startLongLoop } from '@grevy/test-support/engine/long-loop';
 
 const ITEMS = 120;
 
 const updatesOf = ({ records }) => records.filter(isListUpdate);
 
-it('logs the items, from which follow the records that a lower feature level logs', { tags: 'long' }, () => {
+it('logs the items, from which follow the whole lists', { tags: 'long' }, () => {
   const itemwise = startLongLoop(ITEMS);
-  const whole = startLongLoop(ITEMS, { featureLevel: FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY });
-  completeItems(itemwise, ITEMS);
-  completeItems(whole, ITEMS);
-
+  const expected = listsAfter(completeItems(itemwise, ITEMS));
   const lists = new UpdatedLists();
   const rebuilt = itemwise.records.map((record) => {
     if (!isListUpdate(record)) return record;
     lists.apply(record);
     return lists.wholeRecordOf(record);
   });
-  const variables = (records) =>
-    records
-      .filter(({ valueType }) => valueType === 'VARIABLE')
-      .map(({ intent, value }) => [intent, value.name, value.value]);
-  expect(updatesOf(whole)).toEqual([]);
+  const results = rebuilt.filter(({ intent, value }) => intent === 'UPDATED' && value.name === 'results');
+
   expect(updatesOf(itemwise).map(({ intent }) => intent)).toEqual([
     'LIST_UPDATED',
     ...Array(ITEMS - 1).fill('ITEM_UPDATED'),
   ]);
-  expect(variables(rebuilt)).toEqual(variables(whole.records));
+  expect(results.map(({ value }) => JSON.parse(value.value))).toEqual(expected);
 });
 
 it('is replayed to the same state in the middle, and goes on item by item', () => {

@@ -1,6 +1,6 @@
 // A process instance is migrated while commands for it are on their way: it goes on in the new process, or the client is
 // to try again; in either case the log tells the whole state, and nothing is left behind in the end.
-import { FEATURE_LEVELS, NO_KEY, type Key } from '@grevy/protocol';
+import { NO_KEY, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -252,39 +252,5 @@ describe('a dry run', () => {
     driver.engine.ban(key, 1, 0);
 
     expect(send('CHECK', {}, true)).toMatch(/but it is banned\.$/);
-  });
-});
-
-describe('during an upgrade', () => {
-  const options = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 - 1 };
-
-  it('what earlier releases migrate is migrated, also with an event that is mapped to another element', () => {
-    const { send } = scene(WAITING, WAITING.replace('attachedTo=a', 'attachedTo=b'), { options });
-
-    expect(send('MIGRATE', { a: 'a', paid: 'paid' })).toEqual([
-      'PROCESS_INSTANCE ELEMENT_MIGRATED',
-      'VARIABLE MIGRATED',
-      'PROCESS_INSTANCE ELEMENT_MIGRATED',
-      'JOB MIGRATED',
-      'PROCESS_MESSAGE_SUBSCRIPTION DELETING',
-      'PROCESS_INSTANCE_MIGRATION MIGRATED',
-      'MESSAGE_SUBSCRIPTION DELETED',
-      'PROCESS_MESSAGE_SUBSCRIPTION DELETED',
-    ]);
-  });
-
-  it.each([
-    ['a timer', WITH_TIMER, {}],
-    [
-      'an event sub-process',
-      `${WAITING}  e: subProcess triggeredByEvent=true {\n s: startEvent error=E\n }`,
-      {},
-    ],
-    ['a catch event', `${WAITING}  w: intermediateCatchEvent timeDuration=PT1H\n f4: start -> w`, { w: 'w' }],
-    ['a waiting token', `${WAITING}  j: parallelGateway\n f4: start -> j\n f5: b -> j`, { j: 'j', f4: 'f4' }],
-  ])('an instance with %s has to wait', (_part, model, mapping) => {
-    const { send } = scene(model, model, { options });
-
-    expect(send('MIGRATE', { a: 'a', paid: 'paid', ...mapping })).toMatch(/Finish the upgrade/);
   });
 });

@@ -3,7 +3,7 @@
 // GREVY_RANDOM_RUNS sets how many are tried.
 // @module-tag long
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HostileClient } from './support/hostile-client.js';
 import { leftovers, violationsOf } from '@grevy/test-support/engine/nothing-twice';
@@ -39,13 +39,13 @@ const EXPECTED = [
 const RUNS_THAT_REACH_ALL = 1_000;
 
 describe('random commands', { timeout: 60_000 + RUNS * 1_000 }, () => {
-  it.each([1, 3])('break nothing on %i partitions', (partitionCount) => {
+  it.each([1, 3])('break nothing on %i partitions', async (partitionCount) => {
     const accepted = new Set<string>();
     const rejected = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(
         processArbitrary,
-        fc.infiniteStream(fc.nat(9_999)),
+        fc.iterator(fc.nat(9_999), { minLength: Infinity }),
         fc.integer({ min: 1, max: 120 }),
         (process, dice, maxCommandsInBatch) => {
           const roll: Roll = (below) => (dice.next().value ?? 0) % below;

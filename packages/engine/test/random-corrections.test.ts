@@ -4,7 +4,7 @@
 // @module-tag long
 import { deepStrictEqual, ok, strictEqual } from 'node:assert';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 
 const VALUE = 'corrected';
@@ -234,9 +234,9 @@ function check({ nodes, platform, variables, name, selection, scope }) {
   return incidents.length > 1 ? 'accepted for several' : 'accepted';
 }
 
-it('a correction changes what is meant and its copies, or nothing', () => {
+it('a correction changes what is meant and its copies, or nothing', async () => {
   const outcomes = new Set();
-  fc.assert(
+  await fc.assert(
     fc.property(scenario, (drawn) => void outcomes.add(check(drawn))),
     { numRuns: Number(process.env['GREVY_RANDOM_RUNS'] ?? 150) },
   );

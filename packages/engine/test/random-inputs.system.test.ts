@@ -1,5 +1,5 @@
 // Whatever happens to its input mappings, a job has the inputs of a new instance once no migration reports one (spec 30 §8.7).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { variablesOfJob } from '../src/behaviours/jobs/jobs.js';
 import { MigrationScene } from './support/migration-scene.js';
@@ -26,8 +26,8 @@ function modelOf(mappings: readonly (readonly [string, string])[]) {
   return `process p\n start: startEvent\n e: serviceTask type=t ${inputs.join(' ')}\n f: start -> e`;
 }
 
-it('gives a job the inputs of a new instance, after any migrations that have kept its old ones', () => {
-  fc.assert(
+it('gives a job the inputs of a new instance, after any migrations that have kept its old ones', async () => {
+  await fc.assert(
     fc.property(versions, ([first, ...later]) => {
       const scene = new MigrationScene();
       scene.deploy(modelOf(first));

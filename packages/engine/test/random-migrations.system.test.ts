@@ -1,7 +1,7 @@
 // Process instances that are migrated at random moments: what rests always moves to an equal model, every instance still ends,
 // nothing is left behind, and replay gives the same state. GREVY_RANDOM_RUNS sets how many are tried.
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import type { EngineDriver } from '@grevy/test-support/engine/engine-driver';
@@ -79,13 +79,13 @@ const CORRELATION_KEYS = ['a', 'b', 'c'] as const;
 type Roll = (below: number) => number;
 
 describe('random migrations', { timeout: 60_000 + RUNS * 1_000 }, () => {
-  it.each([1, 3])('move instances of random processes on %i partitions', (partitionCount) => {
+  it.each([1, 3])('move instances of random processes on %i partitions', async (partitionCount) => {
     const outcomes = { accepted: 0, rejected: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         processArbitrary,
         processArbitrary,
-        fc.infiniteStream(fc.noBias(fc.nat(9_999))),
+        fc.iterator(fc.noBias(fc.nat(9_999)), { minLength: Infinity }),
         fc.integer({ min: 1, max: 40 }),
         fc.option(fc.nat(), { nil: undefined, freq: 2 }),
         (generated, other, dice, maxCommandsInBatch, listenerSeed) => {
@@ -129,11 +129,11 @@ describe('random migrations', { timeout: 60_000 + RUNS * 1_000 }, () => {
     expect(outcomes.accepted).toBeGreaterThan(RUNS);
   });
 
-  it('keep message subscriptions in order over a network that delays and loses commands', () => {
+  it('keep message subscriptions in order over a network that delays and loses commands', async () => {
     const outcomes = { accepted: 0, rejected: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
-        fc.infiniteStream(fc.nat(9_999)),
+        fc.iterator(fc.nat(9_999), { minLength: Infinity }),
         fc.integer({ min: 1, max: 12 }),
         (dice, maxCommandsInBatch) => {
           const roll: Roll = (below) => (dice.next().value ?? 0) % below;

@@ -1,6 +1,6 @@
 // Random processes that a client modifies at random: no modification breaks the engine, replay gives the same state, and
 // whatever was done, every instance can still be cancelled and then leaves nothing behind.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { NO_KEY, type Key } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
@@ -15,12 +15,12 @@ const STEPS = 12;
 type Roll = (below: number) => number;
 
 describe('random modifications', () => {
-  it('leave process instances that are in order', { timeout: RUNS * 1_000 }, () => {
+  it('leave process instances that are in order', { timeout: RUNS * 1_000 }, async () => {
     const outcomes = { accepted: 0, rejected: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(
         blockArbitrary,
-        fc.infiniteStream(fc.nat(9_999)),
+        fc.iterator(fc.nat(9_999), { minLength: Infinity }),
         fc.integer({ min: 1, max: 120 }),
         fc.option(fc.nat(), { nil: undefined, freq: 2 }),
         (block, dice, maxCommandsInBatch, listenerSeed) => {

@@ -2,7 +2,7 @@
 // replaying the log's events gives the state that processing gave. GREVY_RANDOM_RUNS sets how many are tried,
 // GREVY_RANDOM_SHRINK=1 looks for a small model that fails.
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { leftovers, messagesCorrelatedTwice, violationsOf } from '@grevy/test-support/engine/nothing-twice';
 import { processArbitrary } from '@grevy/test-support/models/random-block';
@@ -49,20 +49,20 @@ const EXPECTED_ELEMENTS = [
 const RUNS_THAT_REACH_ALL = 300;
 
 describe('random processes', { timeout: TIMEOUT_MS }, () => {
-  it('end on one partition', () => {
-    checkRandomProcesses(1, () => () => [0], { correlatesOnce: true, abandonsNone: true });
+  it('end on one partition', async () => {
+    await checkRandomProcesses(1, () => () => [0], { correlatesOnce: true, abandonsNone: true });
   });
 
-  it('end on three partitions whose messages overtake each other', () => {
-    checkRandomProcesses(3, (roll) => () => [roll(4)], { correlatesOnce: true, abandonsNone: true });
+  it('end on three partitions whose messages overtake each other', async () => {
+    await checkRandomProcesses(3, (roll) => () => [roll(4)], { correlatesOnce: true, abandonsNone: true });
   });
 
-  it('end on three partitions whose messages arrive twice and overtake each other', () => {
-    checkRandomProcesses(3, repeating, { correlatesOnce: false, abandonsNone: true });
+  it('end on three partitions whose messages arrive twice and overtake each other', async () => {
+    await checkRandomProcesses(3, repeating, { correlatesOnce: false, abandonsNone: true });
   });
 
-  it('end on three partitions whose messages get lost, arrive twice or late', () => {
-    checkRandomProcesses(3, lossy, { correlatesOnce: false, abandonsNone: false });
+  it('end on three partitions whose messages get lost, arrive twice or late', async () => {
+    await checkRandomProcesses(3, lossy, { correlatesOnce: false, abandonsNone: false });
   });
 });
 
@@ -85,16 +85,16 @@ interface Guarantees {
   readonly abandonsNone: boolean;
 }
 
-function checkRandomProcesses(
+async function checkRandomProcesses(
   partitionCount: number,
   faultsOf: (roll: Roll) => NetworkFaults,
   { correlatesOnce, abandonsNone }: Guarantees,
-): void {
+): Promise<void> {
   const reached = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(
       processArbitrary,
-      fc.infiniteStream(fc.nat(999)),
+      fc.iterator(fc.nat(999), { minLength: Infinity }),
       fc.integer({ min: 1, max: 120 }),
       fc.option(fc.nat(), { nil: undefined, freq: 2 }),
       (process, dice, maxCommandsInBatch, listenerSeed) => {

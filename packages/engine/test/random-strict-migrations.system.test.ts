@@ -2,7 +2,7 @@
 // on the target, and the jobs have the inputs that they have there. GREVY_RANDOM_RUNS sets how many edits are tried.
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { DEFAULT_TENANT_ID, type Key, NO_KEY } from '@grevy/protocol';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -157,8 +157,8 @@ it.for([
   { timeout: 60_000 + RUNS * 200 },
   async ([, hasChoices], { annotate }) => {
     const outcomes = { rejected: 0, passed: 0, refused: 0, remedied: 0, refusedWithoutHarm: 0 };
-    fc.assert(
-      fc.property(fc.infiniteStream(fc.noBias(fc.nat(9_999))), (dice) => {
+    await fc.assert(
+      fc.property(fc.iterator(fc.noBias(fc.nat(9_999)), { minLength: Infinity }), (dice) => {
         outcomes[tryEdit((below) => dice.next().value % below, hasChoices)] += 1;
       }),
       { numRuns: RUNS, endOnFailure: true },

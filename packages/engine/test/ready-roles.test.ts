@@ -148,11 +148,11 @@ it.each([
 );
 
 it('upgrades older roles once, and restores no authorization that was deleted by hand', () => {
-  const roles = new Roles({ featureLevel: FEATURE_LEVELS.HARDENING });
+  const roles = new Roles();
   roles.change('GRANT', 'operator', ['process a', 'process b']);
   roles.edit('a', ['READ_PROCESS_INSTANCE']);
   roles.edit('b', []);
-  roles.finishUpgrade();
+  roles.restartOnLogOf(FEATURE_LEVELS.HARDENING);
   const upgrade = dueReadyRoleUpgrade(roles.state);
   const onProcesses = () => roles.permissions.filter((each) => each.startsWith('PROCESS_DEFINITION'));
 

@@ -65,29 +65,8 @@ function deployAndDelete(first: EngineDriver, afterDeployment: () => void): Key 
   return resourceKey;
 }
 
-it('repeats a deletion that instances of another partition hold up during an upgrade, and lets it drain afterwards', () => {
-  const cluster = new TestCluster(2, {}, undefined, { featureLevel: 5 });
-  const [first, second] = [cluster.partition(1), cluster.partition(2)];
-  const key = deployAndDelete(first, () => {
-    cluster.deliver();
-    second.create('p');
-  });
-  cluster.deliver();
-  expect(second.records.at(-1)).toMatchObject({ intent: 'DELETE', rejectionType: 'INVALID_STATE' });
-
-  first.finishUpgrade();
-  second.finishUpgrade();
-  // The first cycle only notices the distribution.
-  cluster.repeatDistributions();
-  cluster.repeatDistributions();
-
-  expect(first.state.drainingDefinitions.of(key)).toMatchObject([{ partitionId: 2 }]);
-  expect(first.state.pendingDistributions.size).toBe(0);
-  expect(second.create('p')).toMatchObject({ rejectionType: 'NOT_FOUND' });
-});
-
-it('remembers every deletion during an upgrade, and afterwards only those that may be sent again', () => {
-  const cluster = new TestCluster(2, {}, undefined, { featureLevel: 5 });
+it('remembers only the deletions that may be sent again', () => {
+  const cluster = new TestCluster(2);
   const [first, second] = [cluster.partition(1), cluster.partition(2)];
   const remembered = () => [...second.state.deletedResources.keys()];
   const deleteOne = () => {
@@ -95,10 +74,6 @@ it('remembers every deletion during an upgrade, and afterwards only those that m
     cluster.deliver();
     return key;
   };
-  expect([deleteOne(), deleteOne()]).toEqual(remembered());
-
-  first.finishUpgrade();
-  second.finishUpgrade();
   deleteOne();
   expect([deleteOne()]).toEqual(remembered());
 

@@ -1,5 +1,4 @@
 // Static text in a model is a string as it is written, also where it looks like a number (spec 10 §5.5).
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -94,13 +93,4 @@ it('is a string in a definition that is read again from the state', () => {
   driver.create('p');
 
   expect(valuesOf(driver, 'JOB', 'CREATED')).toMatchObject([{ type: '500' }]);
-});
-
-it('starts a process only after an upgrade, because older brokers could not subscribe to digits', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 });
-  const deploy = () => driver.deploy([model('process p\nstart: startEvent onMessage=500')]);
-
-  expect(deploy()).toMatchObject({ rejectionType: 'INVALID_STATE' });
-  driver.finishUpgrade();
-  expect(deploy().record.intent).toBe('CREATED');
 });

@@ -138,7 +138,7 @@ it('keeps such a batch operation from older followers', () => {
 });
 
 it('gives an operator from before the upgrade the permission to suspend, once', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.HARDENING });
+  const driver = new EngineDriver();
   const role = {
     ownerId: 'ann',
     role: 'operator',
@@ -159,7 +159,7 @@ it('gives an operator from before the upgrade the permission to suspend, once', 
   });
   expect(onOrder().permissionTypes).toEqual(older);
 
-  driver.finishUpgrade();
+  driver.restartOnLogOf(FEATURE_LEVELS.HARDENING);
   driver.receive([dueReadyRoleUpgrade(driver.state)]);
 
   expect(onOrder().permissionTypes).toEqual([...older, 'SUSPEND_PROCESS_INSTANCE']);

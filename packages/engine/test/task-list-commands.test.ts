@@ -1,5 +1,5 @@
 // Which version, form and documents the engine holds a requester or a clerk to (ADR 205).
-import { FEATURE_LEVELS, NO_KEY, parseDocument, utf8Bytes } from '@grevy/protocol';
+import { NO_KEY, parseDocument, utf8Bytes } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -22,7 +22,7 @@ const model = (start: string, task: string) =>
 
 /** The rule also holds during an upgrade from 1.0.0. */
 function scene(start: string, task: string, linked = form('first'), variables = '{}') {
-  const engine = new EngineDriver({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
+  const engine = new EngineDriver();
   const deploy = (files) =>
     expect(
       engine.deploy(

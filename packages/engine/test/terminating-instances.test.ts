@@ -1,5 +1,5 @@
 // A process instance whose termination waits for a `canceling` listener can be ended and migrated (spec 31 §5.1).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { OperatedInstance } from '@grevy/test-support/engine/operated-instance';
@@ -164,11 +164,5 @@ describe('with more tasks than one batch ends', () => {
     expect(
       elementsAfterCancellations(1, { limits: { maxBatchBytes: 100_000 } }, { skipsListeners: true }),
     ).toBe(0);
-  });
-
-  it('ends one part for each cancellation during a rolling upgrade', { tags: 'long' }, () => {
-    const options = { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 };
-
-    expect([2, 3].map((count) => elementsAfterCancellations(count, options))).toEqual([52, 0]);
   });
 });

@@ -216,7 +216,7 @@ describe.each(['8.3.0', '8.9.0'])('the rows of a loop of %s', (platform) => {
     const failed = () => new Scene(task(PRICE), CASE, platform).fail();
     expect(prices(failed().retry({ 'items[1].price': 20, 'items[2].price': 30 }))).toEqual([20, 30]);
     const whole = { variables: '{"items":[{"price":20},{"price":30}]}' };
-    expect(prices(failed().retry({}, whole))).toEqual([20, 30]);
+    expect(failed().correct({}, whole).reason).toMatchObject({ problem: 'ORDER' });
   });
 
   it('keep their own item if a whole list without an earlier row is forced', () => {
@@ -231,13 +231,14 @@ describe.each(['8.3.0', '8.9.0'])('the rows of a loop of %s', (platform) => {
     const loop = 'loop.inputCollection="=items[price > 10]" loop.inputElement=item';
     const scene = new Scene(called(loop, task('in.price="=item.price"')), CASE, platform).fail();
     expect(fieldsIn(scene.correct({}))).toEqual(['p items[2].price']);
-    expect(prices(scene.retry({ 'items[1].price': 15, 'items[2].price': 30 }))).toEqual([30]);
+    expect(scene.correct({ 'items[1].price': 15 }).reason).toMatchObject({ problem: 'SELECTION' });
+    expect(prices(scene.retry({ 'items[1].price': 5, 'items[2].price': 30 }))).toEqual([30]);
   });
 
-  it('are followed when another one is removed', () => {
+  it('are followed after another one was removed by force', () => {
     const scene = new Scene(task(PRICE), CASE, platform).finish().fail();
     expect(scene.correct({ 'items[2]': UNSET }).reason.kind).toBe('KEPT_LOOP_ITEM');
-    expect(keptIn(scene.correct({ 'items[1]': UNSET, 'items[2].price': 30 }))).toEqual([]);
+    scene.correct({ 'items[1]': UNSET }, { isForced: true });
     expect(fieldsIn(scene.correct({}, { isForced: true }))).toEqual(['p items[1].price']);
     expect(prices(scene.retry({ 'items[1].price': 40 }))).toEqual([40]);
   });

@@ -50,13 +50,13 @@ it.each([
   expect(storedBy(driver)).toEqual([stored, stored, stored]);
 });
 
-it('keeps the short form until the upgrade has ended and the files are deployed again', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.GREVY_1_1 });
+it('keeps the short form of an older release until the files are deployed again', () => {
+  const driver = new EngineDriver();
   const files = filesWith('time("08:15:00")');
   driver.deploy(files);
   expect(duplicatesIn(driver.deploy(files))).toEqual([true, true]);
 
-  driver.finishUpgrade();
+  driver.restartOnLogOf(FEATURE_LEVELS.GREVY_1_1);
   expect(storedBy(driver)).toEqual(['08:15', '08:15', '08:15']);
 
   expect(duplicatesIn(driver.deploy(files))).toEqual([false, false]);
@@ -65,9 +65,9 @@ it('keeps the short form until the upgrade has ended and the files are deployed 
 });
 
 it('makes no new version of files without times after an upgrade', () => {
-  const driver = new EngineDriver({ featureLevel: FEATURE_LEVELS.GREVY_1_1 });
+  const driver = new EngineDriver();
   driver.deploy(filesWith('today()'));
-  driver.finishUpgrade();
+  driver.restartOnLogOf(FEATURE_LEVELS.GREVY_1_1);
 
   expect(duplicatesIn(driver.deploy(filesWith('today()')))).toEqual([true, true]);
 });

@@ -6,7 +6,7 @@
  *  2. Records come in the order of their positions, at least once: a batch counts as exported when the promise of
  *     `exportBatch` is fulfilled; after a crash what was exported last comes again, perhaps cut into other batches.
  *     `(partitionId, position)` identifies a record.
- *  3. A batch whose export fails is passed again, with the same records, until it succeeds.
+ *  3. A batch whose export fails is passed again, with the same records, until it succeeds, unless its error has `resumeAfter`.
  *  4. Only an operator breaks the order, by having refused records exported again: see `RecordBatch.isRetry`.
  */
 import type { Runtime } from '@grevy/protocol';
@@ -85,6 +85,8 @@ export interface BatchResult {
    * records go into the file of refused records. Throw instead if the failure is not tied to specific records.
    */
   readonly refused?: readonly RefusedRecord[];
+  /** True if another attempt cannot change the outcome for the records in `refused`. They are then set aside at once. */
+  readonly isFinal?: boolean;
 }
 
 export interface BatchExporter {
@@ -99,7 +101,10 @@ export interface BatchExporter {
    * continues after that position. It must be a number, so convert a database driver's string or bigint.
    */
   open?(last: ExportedPosition): Returned<ExportedPosition>;
-  /** Writes a batch. When this method returns or its promise is fulfilled, the records must be durable in the target. */
+  /**
+   * Writes a batch. When this method returns or its promise is fulfilled, the records must be durable in the target. If the
+   * target has lost earlier records, throw an error whose property `resumeAfter` is the target's position.
+   */
   exportBatch(batch: RecordBatch): Returned<BatchResult>;
   /** Called once when exporting ends, unless it ends before the exporter is opened. */
   close?(): void | Promise<void>;

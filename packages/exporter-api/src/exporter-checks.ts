@@ -99,7 +99,21 @@ export class ExporterChecks {
       throw this.#error('the result of exportBatch()', 'undefined or { metadata, refused }', value);
     const fields = fieldsOf(value);
     const metadata = this.#returnedMetadata('exportBatch()', fields.metadata);
-    return { ...(metadata && { metadata }), refused: this.#refused(fields.refused ?? [], records) };
+    const refused = this.#refused(fields.refused ?? [], records);
+    return { ...(metadata && { metadata }), refused, ...(fields.isFinal === true && { isFinal: true }) };
+  }
+
+  /**
+   * Validates the property `resumeAfter` of an error from `exportBatch`, and returns undefined if it is absent.
+   * @param firstPosition the position of the batch's first record. Resuming at or after it would skip records.
+   */
+  resumePosition(error: unknown, firstPosition: number): number | undefined {
+    const { resumeAfter } = fieldsOf(error);
+    if (resumeAfter === undefined) return undefined;
+    const subject = "'resumeAfter' in the error from exportBatch()";
+    const position = this.#position(subject, resumeAfter, Infinity);
+    if (position < firstPosition) return position;
+    throw this.#error(subject, `below the batch's first position ${firstPosition}`, position);
   }
 
   /** Notes that a record is about to be passed to `export`. */

@@ -1,6 +1,7 @@
 /** Sends HTTP requests for exporters. Its errors say what went wrong, at which address, and how to fix it. */
 import { messageOf } from '@grevy/protocol/message-of';
 import { HttpFailure, sendRequest } from '@grevy/runtime/outgoing';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { MAX_RESPONSE_BYTES } from './limits.js';
 
 export interface HttpRequest {
@@ -67,14 +68,10 @@ export async function httpRequest(url: URL, request: HttpRequest): Promise<strin
 
 /** Extracts the error text from a response body, or returns the start of the body if it has no known error field. */
 function reasonOf(text: string): string {
-  try {
-    const { error } = JSON.parse(text) as {
-      readonly error?: string | { readonly type?: string; readonly reason?: string };
-    };
-    if (typeof error === 'string') return error;
-    if (error?.reason !== undefined) return `${error.type ?? 'error'}: ${error.reason}`;
-  } catch {
-    // The body is not JSON, for instance because it comes from a proxy.
-  }
+  const { error } = (tryParseJson(text) ?? {}) as {
+    readonly error?: string | { readonly type?: string; readonly reason?: string };
+  };
+  if (typeof error === 'string') return error;
+  if (error?.reason !== undefined) return `${error.type ?? 'error'}: ${error.reason}`;
   return text.trim().slice(0, MAX_ANSWER_LENGTH) || 'without a reason';
 }

@@ -10,6 +10,7 @@ import {
   type RecordOf,
   type ValueType,
   valueTypeDescription,
+  memoize,
 } from '@grevy/protocol';
 import { describedFields, type AnyObjectSchema, type FieldKind } from '@grevy/protocol/schema';
 
@@ -38,16 +39,12 @@ export function readableRecord(record: AnyRecord): ReadableRecord {
 
 type Convert = (value: unknown) => unknown;
 
-const CONVERTERS = new WeakMap<AnyObjectSchema, Convert>();
-
-function objectConverter(schema: AnyObjectSchema): Convert {
-  const known = CONVERTERS.get(schema);
-  if (known !== undefined) return known;
+const objectConverter: (schema: AnyObjectSchema) => Convert = memoize((schema) => {
   const fields = describedFields(schema.describe).flatMap(([name, { kind }]) => {
     const convert = converter(kind);
     return convert === undefined ? [] : [[name, convert] as const];
   });
-  const convertObject: Convert = (value) => {
+  return (value: unknown) => {
     const readable: Record<string, unknown> = { ...(value as object) };
     for (const [name, convert] of fields) {
       // An older record format lacks some fields.
@@ -55,9 +52,7 @@ function objectConverter(schema: AnyObjectSchema): Convert {
     }
     return readable;
   };
-  CONVERTERS.set(schema, convertObject);
-  return convertObject;
-}
+});
 
 /** Returns the function that makes a field readable, or undefined if the field needs no conversion. */
 function converter(kind: FieldKind): Convert | undefined {

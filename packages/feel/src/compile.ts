@@ -1,7 +1,7 @@
 /** Compiles the text of a FEEL expression or of unary tests. */
 import type { Node, UnaryTests } from './ast.js';
 import { freeNamesOf } from './compiler/free-names.js';
-import { compileNode } from './compiler/compile-node.js';
+import { compileNode } from './compiler/repeated-nodes.js';
 import { ExternalFunctionDisabled } from './compiler/function-definition.js';
 import { compileUnaryTests as compileTests } from './compiler/unary-tests.js';
 import { LimitExceeded } from './failures.js';

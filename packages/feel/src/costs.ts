@@ -13,6 +13,8 @@ export const STEPS = {
   comparison: 1 / 4,
   copiedItem: 1 / 16,
   copiedCharacter: 1 / 64,
+  /** The cost per character of checking that a variable still has the same string, which is usually the same in memory too. */
+  identicalCharacter: 1 / 1024,
   /** The cost per character of a text that is scanned in a JavaScript loop, or converted by native code. */
   scannedCharacter: 1 / 8,
   context: 2,

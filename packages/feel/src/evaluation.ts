@@ -1,9 +1,11 @@
 /** The state of one evaluation: the caller's runtime, the warnings, and the budget that bounds the work. */
 import { STEPS } from './costs.js';
+import { EFFECTS } from './effects.js';
 import { LimitExceeded } from './failures.js';
 import { DEFAULT_MAX_STEPS, MAX_CALL_DEPTH } from './limits.js';
 import { type Budget, spend } from './meter.js';
-import { WarningCollector, type WarningType } from './warnings.js';
+import { ReuseStore } from './reuse-store.js';
+import { WarningCollector, type Warning, type WarningType } from './warnings.js';
 
 /** What an expression needs besides variables; the package itself has no clock and no randomness. */
 export interface EvaluationEnvironment {
@@ -20,6 +22,7 @@ export class EvaluationState {
   readonly warnings = new WarningCollector();
   readonly budget: Budget;
   #assertion: string | undefined;
+  #reused: ReuseStore | undefined;
   /** The call depth at the start of this evaluation. */
   readonly #outerCallDepth: number;
 
@@ -32,6 +35,20 @@ export class EvaluationState {
     spend(STEPS.warning);
     this.spendOnText(message.length);
     this.warnings.add(type, message);
+  }
+
+  /** Reports the warnings of a reused result again. */
+  repeatWarnings(warnings: readonly Warning[]): void {
+    if (!this.warnings.isFull) for (const { type, message } of warnings) this.warn(type, message);
+  }
+
+  get reused(): ReuseStore {
+    return (this.#reused ??= new ReuseStore());
+  }
+
+  random(): number {
+    EFFECTS.unrepeatable++;
+    return this.runtime.random();
   }
 
   /** Charges the steps for processing a text of this length. */

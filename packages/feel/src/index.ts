@@ -50,8 +50,6 @@ export {
   integerText,
   parseNumber,
   toDouble,
-  toInt32,
-  toInt64,
   type FeelNumber,
 } from './numbers/number.js';
 

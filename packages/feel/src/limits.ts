@@ -51,6 +51,15 @@ export const DECIMAL_PRECISION = 34;
 /** The number of steps between two calls of `Budget.onProgress`. */
 export const STEPS_PER_PROGRESS_REPORT = 10 * STEPS_PER_MS;
 
+/** A subexpression's result is reused only if computing it took at least this many steps. */
+export const MIN_REUSED_STEPS = 32;
+
+/** Results and indexes are kept only while an evaluation holds at most this much, and until it has released this much more. */
+export const MAX_REUSED_BYTES = 48 * 1024 * 1024;
+
+/** A list gets an index if it has `minRows` rows, and the same filter has scanned it `scansBefore` times in a row. */
+export const EQUALITY_INDEX = { minRows: 16, scansBefore: 4 } as const;
+
 /** The cache of large variables (json/json-cache.ts). Beyond these limits, a variable is scanned at every read. */
 export const JSON_CACHE_LIMITS = {
   /** The shortest variable that is cached, in UTF-16 units. Scanning a shorter text takes only a few microseconds. */

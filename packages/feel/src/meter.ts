@@ -43,6 +43,8 @@ class Meter {
   heldBytes = 0;
   /** The part of `heldBytes` that stays counted when `release` frees the memory of temporary values. */
   retainedBytes = 0;
+  /** The memory that `release` has freed so far. */
+  releasedBytes = 0;
   /** The estimated memory of the parsed variables, which stay cached until the evaluation ends. */
   cachedBytes = 0;
   /** The steps that were charged for cached results, although no work was done for them. */
@@ -169,7 +171,14 @@ export function heldBytes(): number {
 
 /** Releases the memory of the values that were built since `heldBytes` returned `mark`, because they have become garbage. */
 export function release(mark: number): void {
-  if (current !== undefined) current.heldBytes = Math.max(mark, current.retainedBytes);
+  if (current === undefined) return;
+  const remaining = Math.max(mark, current.retainedBytes);
+  current.releasedBytes += current.heldBytes - remaining;
+  current.heldBytes = remaining;
+}
+
+export function releasedBytes(): number {
+  return current === undefined ? 0 : current.releasedBytes;
 }
 
 /**

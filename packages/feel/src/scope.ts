@@ -3,6 +3,7 @@
  * resolved on use, so variables are never copied and never change how a text is parsed.
  */
 import { STEPS } from './costs.js';
+import { EFFECTS } from './effects.js';
 import type { EvaluationState } from './evaluation.js';
 import { chargeList, spend } from './meter.js';
 import type { FunctionTable } from './runtime.js';
@@ -182,7 +183,15 @@ export class EntryScope extends Scope {
   /** The functions defined in this context. The map is created when the first function is defined. */
   functions: Map<string, FeelFunction[]> | undefined;
 
-  constructor(parent: Scope) {
+  /** The position of the entry that is being evaluated. */
+  position = 0;
+  readonly #callDepth = this.state.budget.callDepth ?? 0;
+
+  /** @param positions the position of the literal's last entry with each key */
+  constructor(
+    parent: Scope,
+    private readonly positions: ReadonlyMap<string, number>,
+  ) {
     super(parent.state, parent);
   }
 
@@ -196,11 +205,19 @@ export class EntryScope extends Scope {
   }
 
   protected override own(name: string): FeelValue | undefined {
+    this.#noteEarlyRead(name);
     return this.values.get(name);
   }
 
   protected override ownFunctions(name: string): readonly FeelFunctionDefinition[] | undefined {
+    this.#noteEarlyRead(name);
     return this.functions?.get(name);
+  }
+
+  /** A function that reads a name before the literal has defined it may give another result afterwards. */
+  #noteEarlyRead(name: string): void {
+    const isInFunction = (this.state.budget.callDepth ?? 0) > this.#callDepth;
+    if (isInFunction && (this.positions.get(name) ?? -1) >= this.position) EFFECTS.unrepeatable++;
   }
 }
 
@@ -237,7 +254,40 @@ export class PartialScope extends Scope {
 
   protected override own(name: string): FeelValue | undefined {
     if (name !== 'partial') return undefined;
+    EFFECTS.unrepeatable++;
     chargeList(this.results.length);
     return this.results.slice();
+  }
+}
+
+export interface ReadNames {
+  readonly variables: Iterable<string>;
+  readonly functions: Iterable<string>;
+}
+
+/** A scope that binds nothing, and records the names that are looked up beyond it. */
+export class RecordingScope extends Scope {
+  readonly #variables = new Set<string>();
+  readonly #functions = new Set<string>();
+
+  constructor(parent: Scope) {
+    super(parent.state, parent);
+  }
+
+  get names(): ReadNames {
+    return { variables: [...this.#variables], functions: [...this.#functions] };
+  }
+
+  override get enclosingTest(): TestScope | undefined {
+    EFFECTS.unrepeatable++;
+    return super.enclosingTest;
+  }
+
+  protected override own(name: string): undefined {
+    this.#variables.add(name);
+  }
+
+  protected override ownFunctions(name: string): undefined {
+    this.#functions.add(name);
   }
 }

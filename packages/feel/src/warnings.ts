@@ -23,8 +23,12 @@ export class WarningCollector {
 
   add(type: WarningType, message: string): void {
     this.#length += message.length;
-    if (this.#collected.length >= MAX_WARNINGS || this.#length > MAX_WARNINGS_LENGTH) return;
-    this.#collected.push({ type, message });
+    if (!this.isFull) this.#collected.push({ type, message });
+  }
+
+  /** Whether all further warnings are dropped. */
+  get isFull(): boolean {
+    return this.#collected.length >= MAX_WARNINGS || this.#length > MAX_WARNINGS_LENGTH;
   }
 
   get all(): readonly Warning[] {

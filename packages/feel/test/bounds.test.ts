@@ -75,9 +75,9 @@ describe('a budget', () => {
     `${'('.repeat(30)}1${' between 0 and 1)'.repeat(30)}`,
     'count(for i in 1..1000, j in 1..1000, k in 1..1000 return 1)',
     'for i in 1..1000 return big = big',
-    'for i in 1..1000 return list contains([big], big2)',
+    'for i in 1..1000 return list contains([big, i], big2)',
     'for i in 1..1000 return long = long2',
-    'for i in 1..1000 return upper case(long)',
+    'for i in 1..1000 return upper case([long, i][1])',
     'for i in 1..5000 return big + 1',
   ])('ends %s', (text) => {
     const runtime: FeelRuntime = { ...RUNTIME, budget: { steps: 100_000 } };

@@ -35,12 +35,12 @@ it.each([
   '1.0375 ** (i / 7000)',
   '1.0375 ** 999999',
   'log(i) + exp(1.5)',
-  'decimal(1.5, 9000)',
-  'sublist(invoices, 2)',
-  'string(invoices)',
-  'get entries(wide)',
+  'decimal(i + 0.5, 9000)',
+  'sublist(invoices, i)',
+  'string([invoices, i])',
+  'get entries([wide, i][1])',
   'context put(wide, "a", i)',
-  'list contains([text + "a"], text + "b")',
+  'list contains([text + "a", i], text + "b")',
   '@"2024-01-01T00:00:00@Europe/Berlin" + @"P1Y" * i',
   `matches("a", "${'b'.repeat(40)}" + string(i))`,
   `i in (${upTo(500).map((n) => `< -${n}`)})`,
@@ -48,7 +48,7 @@ it.each([
   expect(run(`for i in 1..1000 return ${work}`, 20).failure).toContain('more steps than its budget');
 });
 
-tableTest(['text + "b"', 'sublist(invoices, 2)'])('limits the memory of many times %s', (work) => {
+tableTest(['text + "b"', 'append(invoices, i)'])('limits the memory of many times %s', (work) => {
   expect(run(`for i in 1..20000 return ${work}`).failure).toContain('192 MB of memory');
 });
 

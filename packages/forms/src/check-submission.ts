@@ -132,10 +132,8 @@ function keptValuesIn(
   };
 }
 
-/**
- * Formats the reason of the INVALID_ARGUMENT rejection. The task list recognizes this text, and reads the field names from it.
- */
+/** Lists the violations for an error message. The task list reads the field names from this list. */
 export function formatViolations(violations: readonly Violation[]): string {
   const parts = violations.map(({ field, message }) => (field === '' ? message : `'${field}' ${message}`));
-  return `Expected the variables to match the form, but ${parts.join('; ')}`;
+  return parts.join('; ');
 }

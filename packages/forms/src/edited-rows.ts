@@ -1,97 +1,78 @@
 /**
- * Decides whether the rows of an edited list are still at their original positions (spec 13 §9.7). Masked values are restored by
- * position, so a moved row would get those of another row. A move can be detected only by comparing the visible fields.
+ * Decides whether the rows of an edited list may keep their masked values (spec 13 §9.7). JSON gives a row no identity, so only a
+ * row that is unchanged and in its place is known to be the stored one. The exception is a list that differs in a single field,
+ * which says the same as an edit by that field's path.
  */
-import { FeelContext, type FeelValue, isList } from '@grevy/feel';
+import type { FeelValue } from '@grevy/feel';
+import type { FormBudget } from './form-budget.js';
 import { pointerTo, writeValue } from './form-json.js';
 import { childOf, namesOf, type Value } from './form-values.js';
-import { MAX_COMPARED_ROWS } from './limits.js';
 
 export type RowProblem = 'MOVED_ROWS' | 'UNRECOGNIZED_ROW';
 
-/** The scalar fields of a row. Each string is a field's JSON Pointer followed by its value. */
-type Fields = ReadonlySet<string>;
+/** Says something about the field at a JSON Pointer within a row. */
+type FieldTest = (pointer: string) => boolean;
 
 /**
- * One row of a list in a form, with its fields before (`stored`) and after (`edited`) the user's edit. Fields whose values are
- * masked are left out.
- */
-interface Row {
-  readonly index: number;
-  readonly stored: Fields;
-  readonly edited: Fields;
-}
-
-/**
- * Returns why the rows of an edited list cannot safely keep their masked values, or undefined if they can.
- * @param maskedRows the indexes of the edited rows that contain the placeholder for a masked value
+ * Returns why a row cannot safely keep its masked values, or undefined if all can. The values under masked names are
+ * never compared, because the outcome would confirm a guess.
+ * @param after the edited rows, with the stored values in place of their placeholders
+ * @param placeholders the JSON Pointers of the placeholders within each row, by the row's index
  */
 export function problemOfRows(
   before: readonly FeelValue[],
   after: readonly FeelValue[],
-  maskedRows: ReadonlySet<number>,
-  isPlaceholder: (index: number, pointer: string) => boolean,
+  placeholders: ReadonlyMap<number, readonly string[]>,
+  hasMaskedName: FieldTest,
+  budget: FormBudget,
 ): RowProblem | undefined {
-  if (after.length < before.length) return 'MOVED_ROWS';
-  const rows = before.map((value, index): Row => {
-    const visible = (row: Value) => new Set(fieldsOf(row, (pointer) => isPlaceholder(index, pointer)));
-    return { index, stored: visible(value), edited: visible(after[index]) };
-  });
-  const isMasked = ({ index }: Row) => maskedRows.has(index);
-  const lost = new Set(rows.flatMap(({ stored, edited }) => onlyIn(stored, edited)));
-  const hasMoved = ({ stored, edited }: Row) => onlyIn(edited, stored).some((field) => lost.has(field));
-  if (rows.filter(isMasked).some(hasMoved)) return 'MOVED_ROWS';
-
-  const isIdentified = identifierOf(before);
-  const unknown = new Set(
-    rows.filter((row) => textOf(row.stored) !== textOf(row.edited) && !isIdentified(row)),
-  );
-  if (![...unknown].some(isMasked)) return undefined;
-  // Some edited rows cannot be matched to a stored row by their visible fields. They may still keep their masked values if two
-  // conditions hold. They must all look alike after the edit, so that their order does not matter. And before the edit, none of
-  // them may have looked like a row that was matched.
-  const others = new Set(rows.flatMap((row) => (unknown.has(row) ? [] : textOf(row.stored))));
-  const looks = new Set([...unknown].map(({ edited }) => textOf(edited)));
-  const isCertain = looks.size === 1 && [...unknown].every(({ stored }) => !others.has(textOf(stored)));
-  return isCertain ? undefined : 'UNRECOGNIZED_ROW';
-}
-
-/**
- * Returns a function that checks whether an edited row can still be recognized. It can if no other stored row has all the field
- * values that the edit left unchanged.
- */
-function identifierOf(before: readonly FeelValue[]): (row: Row) => boolean {
-  const all = before.map((value): Fields => new Set(fieldsOf(value, () => false)));
-  const owners = new Map<string, number[]>();
-  for (const [index, fields] of all.entries()) {
-    for (const field of fields) {
-      const indexes = owners.get(field) ?? [];
-      indexes.push(index);
-      owners.set(field, indexes);
-    }
+  const hidden = new Set([...placeholders.values()].flat());
+  const lookOf = (row: Value) => textOf(row, (field) => hidden.has(field) || hasMaskedName(field), budget);
+  const differences = before.map((row, index) => differingFields(row, after[index], hasMaskedName, budget));
+  const edited = differences.findIndex((count) => count > 0);
+  if (after.length === before.length && differences.reduce((sum, count) => sum + count, 0) === 1) {
+    // A row that looks like another one, before or after the edit, may have been exchanged with it or copied from it.
+    const looks = [lookOf(before[edited]), lookOf(after[edited])];
+    if (!before.some((row, index) => index !== edited && looks.includes(lookOf(row))))
+      differences[edited] = 0;
   }
-  return ({ index, stored, edited }) => {
-    const kept = [...stored].filter((field) => edited.has(field));
-    const [rarest] = kept
-      .map((field) => owners.get(field) ?? [])
-      .sort((one, other) => one.length - other.length);
-    if (rarest === undefined || rarest.length > MAX_COMPARED_ROWS) return false;
-    return rarest.every((other) => other === index || kept.some((field) => all[other]?.has(field) !== true));
-  };
+  const lost = new Set<string>();
+  for (const [index, row] of before.entries()) {
+    const isChanged = differences[index] !== 0;
+    if (placeholders.has(index) && isChanged) return 'UNRECOGNIZED_ROW';
+    // A row whose masked values are all given may be a new one, even if it looks like the stored one.
+    const hasMasks = () => textOf(row, hasMaskedName, budget) !== textOf(row, () => false, budget);
+    if (isChanged || (!placeholders.has(index) && hasMasks())) lost.add(lookOf(row));
+  }
+  // If one of several rows that look alike is gone, nothing says which one, because the others may have moved up.
+  return [...placeholders.keys()].some((index) => lost.has(lookOf(before[index]))) ? 'MOVED_ROWS' : undefined;
 }
 
-function fieldsOf(value: Value, isSkipped: (pointer: string) => boolean, pointer = ''): readonly string[] {
-  if (value === undefined || isSkipped(pointer)) return [];
-  if (!isList(value) && !(value instanceof FeelContext)) return [`${pointer} ${writeValue(value)}`];
-  return namesOf(value).flatMap((name) =>
-    fieldsOf(childOf(value, name), isSkipped, pointerTo(name, pointer)),
+function differingFields(
+  one: Value,
+  other: Value,
+  isSkipped: FieldTest,
+  budget: FormBudget,
+  pointer = '',
+): number {
+  if (textOf(one, isSkipped, budget, pointer) === textOf(other, isSkipped, budget, pointer)) return 0;
+  if (namesOf(one).length === 0 || namesOf(other).length === 0 || isSkipped(pointer)) return 1;
+  return [...new Set([...namesOf(one), ...namesOf(other)])].reduce(
+    (sum, name) =>
+      sum +
+      differingFields(childOf(one, name), childOf(other, name), isSkipped, budget, pointerTo(name, pointer)),
+    0,
   );
 }
 
-function onlyIn(fields: Fields, others: Fields): readonly string[] {
-  return [...fields].filter((field) => !others.has(field));
-}
-
-function textOf(fields: Fields): string {
-  return JSON.stringify([...fields].sort());
+/** Returns a text that is the same for equal values, whatever the order of their fields and the zeros that end a fraction. */
+function textOf(value: Value, isSkipped: FieldTest, budget: FormBudget, pointer = ''): string {
+  budget.spend('character', pointer.length);
+  if (value === undefined) return '';
+  if (isSkipped(pointer)) return '?';
+  const textOfField = (name: string) =>
+    JSON.stringify(name) + textOf(childOf(value, name), isSkipped, budget, pointerTo(name, pointer));
+  const names = namesOf(value);
+  if (names.length > 0) return `{${names.toSorted().map(textOfField).join()}}`;
+  return writeValue(value).replace(/^(-?\d+)(?:\.0+|(\.\d*[1-9])0+)$/, '$1$2');
 }

@@ -1,6 +1,8 @@
 /** Reads and writes the variables of a form as JSON. Masked values are read as `Masked` objects, and written as placeholders. */
 import { deeper, FeelContext, FeelError, type FeelValue, fromJson, isList, MapContext } from '@grevy/feel';
 import { formValueToJson } from '@grevy/feel/forms';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import type { FormBudget } from './form-budget.js';
 import { Masked, type Value } from './form-values.js';
 
@@ -117,6 +119,11 @@ export function writeValue(
   }
   const written = formValueToJson(value);
   return written.ok ? written.json : 'null';
+}
+
+/** Returns the SHA-256 of a JSON text in hexadecimal, or an empty string for a value that does not exist. */
+export function digestOf(json: string | undefined): string {
+  return json === undefined ? '' : bytesToHex(sha256(utf8ToBytes(json)));
 }
 
 /** Appends a name to a JSON Pointer, escaped as in RFC 6901. */

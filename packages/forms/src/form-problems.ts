@@ -11,21 +11,31 @@ export interface FormProblem {
   /** The faulty field, or undefined if the problem concerns the whole form. */
   readonly field: FormField | undefined;
   readonly text: string;
+  /** Whether form-js refuses to import the form. */
+  readonly preventsShowing: boolean;
 }
+
+type Problem = Omit<FormProblem, 'field'>;
+
+const notShown = (text: string): Problem => ({
+  text: `${text}, so the form cannot be shown`,
+  preventsShowing: true,
+});
 
 export function* formProblems(json: string): Generator<FormProblem> {
   const form = parseForm(json);
   if (form === undefined) {
-    yield { field: undefined, text: 'the content is no JSON object, so the form cannot be shown' };
+    yield { field: undefined, ...notShown('the content is no JSON object') };
     return;
   }
   if (form['components'] !== undefined && !Array.isArray(form['components'])) {
-    yield { field: undefined, text: 'components is no list, so the form cannot be shown' };
+    yield { field: undefined, ...notShown('components is no list') };
   }
   const checker = new FieldChecker();
   for (const field of fieldsOfForm(form)) {
     if (checker.isExhausted) return;
-    for (const text of checker.problemsOf(field)) yield { field, text: `${nameOf(field)} ${text}` };
+    for (const { text, preventsShowing } of checker.problemsOf(field))
+      yield { field, preventsShowing, text: `${nameOf(field)} ${text}` };
   }
 }
 
@@ -41,25 +51,28 @@ class FieldChecker {
     return this.#charactersLeft <= 0;
   }
 
-  *problemsOf(field: FormField): Generator<string> {
+  *problemsOf(field: FormField): Generator<Problem> {
     const { type, id } = field;
-    const notShown = 'so the form cannot be shown';
     if (!FORM_FIELD_TYPES.has(type)) {
-      yield `has ${type === '' ? 'no type' : `the unknown type '${type}'`}, ${notShown}`;
+      yield notShown(`has ${type === '' ? 'no type' : `the unknown type '${type}'`}`);
     }
-    if (id !== undefined && this.#ids.has(id)) yield `has the id of another field, ${notShown}`;
+    if (id !== undefined && this.#ids.has(id)) yield notShown('has the id of another field');
     if (id !== undefined) this.#ids.add(id);
     if (!this.#bind(field))
-      yield `binds '${field.binding.join('.')}', which another field binds too, ${notShown}`;
+      yield notShown(`binds '${field.binding.join('.')}', which another field binds too`);
     for (const name of FEEL_PROPERTIES) {
       for (const { expression } of feelIn(name, propertyOf(field, name))) {
         this.#charactersLeft -= expression.length;
         if (this.isExhausted) return;
         const error = syntaxErrorOf(name, expression);
-        if (error !== undefined) yield `has a syntax error in ${name}: ${error}`;
+        if (error !== undefined)
+          yield { text: `has a syntax error in ${name}: ${error}`, preventsShowing: false };
         const [call] = instanceCalls(expression, 'expression');
         if (call !== undefined)
-          yield `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with a mapping`;
+          yield {
+            text: `calls '${call.name}' in ${name}, which gives null in a form: give the task its result with a mapping`,
+            preventsShowing: false,
+          };
       }
     }
   }

@@ -21,8 +21,8 @@ export { fillIn } from './fill-in.js';
 export type { FilledField, FilledRow } from './filled-field.js';
 export { FilledForm } from './filled-form.js';
 export { isExpression, memoized } from './form-feel.js';
-export { readValue, writeValue, pathOfPointer } from './form-json.js';
-export { contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
+export { digestOf, readValue, writeValue, pathOfPointer } from './form-json.js';
+export { childOf, contentKey, isEmpty, itemsOf, Masked } from './form-values.js';
 export { HiddenPartSent, OutdatedForm, sentVariables } from './sent-variables.js';
 export type { BrokenRule } from './validation-rules.js';
 

@@ -32,13 +32,6 @@ export const MAX_CHECKED_FORM_CHARACTERS = 200_000;
 export const FORM_UPDATE_STEPS = 20 * FORM_CHECK_STEPS.total;
 
 /**
- * When a user submits a list with masked values, those values are restored from the stored list. Each submitted item is matched
- * with a stored item by its unchanged fields. An edited item is not matched if even its rarest unchanged value occurs in more
- * than this many items.
- */
-export const MAX_COMPARED_ROWS = 1_000;
-
-/**
  * The read model also hides a masked value where it occurs inside a longer string, but only if the value has at least this many
  * characters.
  */

@@ -1,7 +1,7 @@
 /**
  * Computes the variables that an open form sends, by merging its fields into the latest variables. An editable field is sent even
- * if the person has not touched it. Somebody else may have changed its variable, and the process has to get the value that this
- * person saw.
+ * if the person has not touched it, because the process has to get the value that this person saw. If somebody else has changed
+ * that value since, the form is outdated.
  */
 import { FeelContext, type FeelValue, MapContext } from '@grevy/feel';
 import type { FilledField, FilledRow } from './filled-field.js';
@@ -84,13 +84,21 @@ function hasHiddenPart(json: string | undefined, { feel, hasMasks }: FilledForm)
 function patchOf(node: Branch | Binding, row: FilledRow, original: Value, latest: Value): Patch | undefined {
   const field = node instanceof Map ? undefined : row.fields.get(node.field);
   if (field?.isHidden === true || field?.opened.isDisabled === true) return undefined;
-  if (field?.isList === false) return patchOfField(field, original, latest);
+  if (field?.isList === false) {
+    const patch = patchOfField(field, original, latest);
+    if (patch !== undefined && hasChanged(original, latest) && !isSame(field.value, latest))
+      throw new OutdatedForm();
+    return patch;
+  }
   if (original instanceof Masked) return undefined;
   const patch =
     node instanceof Map
       ? patchOfBranch(node, row, original, latest)
       : field && patchOfList(field, original, latest);
-  if (patch !== undefined && latest instanceof Masked) throw new OutdatedForm();
+  // Only its position identifies a row. After any change of a list, an entry or a masked value could end up in the wrong row.
+  const isList = field !== undefined || itemsOf(original) !== undefined;
+  if (patch !== undefined && (latest instanceof Masked || (isList && hasChanged(original, latest))))
+    throw new OutdatedForm();
   return patch;
 }
 
@@ -144,22 +152,17 @@ function patchOfList(list: FilledField, original: Value, latest: Value): Patch |
       const patched = patches[index] === undefined ? item : patches[index].applyTo(item);
       return patched === undefined ? new MapContext(new Map(), 'itself') : patched;
     });
-  const isUnchanged = isSame(original, latest);
-  if (!isUnchanged) {
-    // Someone else has changed the list since the form was opened. Its rows are matched only by position, so an entered or masked
-    // value could end up in the wrong row. The checks below reject the form in that case.
-    const masked: Masked[] = [];
-    const sent = writeValue(rowsFrom(original), (value) => masked.push(value));
-    const isResized = itemsOf(latest)?.length !== list.opened.rows.length;
-    if (isResized && (masked.length > 0 || !canResize)) throw new OutdatedForm();
-    if (sent !== writeValue(rowsFrom(latest))) throw new OutdatedForm();
-  }
-  const isChange = list.isResized || !isUnchanged || patches.some((patch) => patch?.isChange === true);
+  const isChange = list.isResized || patches.some((patch) => patch?.isChange === true);
   return {
     isChange,
     applyTo: (value) =>
       !isChange && value !== undefined && itemsOf(value) === undefined ? value : rowsFrom(value),
   };
+}
+
+/** Whether somebody has changed a value. One empty value in place of another is no change, since untouched forms send those. */
+function hasChanged(original: Value, latest: Value): boolean {
+  return !isSame(original, latest) && !(isEmpty(original) && isEmpty(latest));
 }
 
 function isSame(one: Value, other: Value): boolean {

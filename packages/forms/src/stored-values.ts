@@ -34,8 +34,7 @@ export function withStoredValues(
     const options = { keepsNumberTexts: true };
     const before = stored === undefined ? undefined : readValue(stored, new FormBudget(), options);
     const sources: Value[] = [];
-    const placeholders = new Set<string>();
-    const rowsByList = new Map<string, Set<number>>();
+    const rowsByList = new Map<string, Map<number, string[]>>();
     const budget = new FormBudget();
     const hasMaskedName = (pointer: string) =>
       masks !== undefined && [masks.name, ...pathOfPointer(pointer)].some((name) => masks.names.test(name));
@@ -43,12 +42,16 @@ export function withStoredValues(
     const keep = (pointer: string): FeelValue => {
       let [value, at]: [Value, string] = [before, ''];
       for (const name of pathOfPointer(pointer)) {
-        if (itemsOf(value) !== undefined)
-          rowsByList.set(at, (rowsByList.get(at) ?? new Set<number>()).add(Number(name)));
-        [value, at] = [childOf(value, name), pointerTo(name, at)];
+        const inner = pointerTo(name, at);
+        if (itemsOf(value) !== undefined) {
+          const rows = rowsByList.get(at) ?? new Map<number, string[]>();
+          const fields = rows.get(Number(name)) ?? [];
+          fields.push(pointer.slice(inner.length));
+          rowsByList.set(at, rows.set(Number(name), fields));
+        }
+        [value, at] = [childOf(value, name), inner];
       }
       sources.push(value);
-      placeholders.add(at);
       return value ?? null;
     };
     const onPlaceholder = (pointer: string): FeelValue => {
@@ -69,9 +72,8 @@ export function withStoredValues(
     if (sources.includes(undefined)) return { problem: 'NO_STORED_VALUE' };
     for (const [pointer, rows] of rowsByList) {
       const itemsIn = (value: Value) => itemsOf(pathOfPointer(pointer).reduce(childOf, value)) ?? [];
-      const problem = problemOfRows(itemsIn(before), itemsIn(after), rows, (row, field) =>
-        placeholders.has(`${pointer}/${row}${field}`),
-      );
+      const isMasked = hasMaskedName(pointer) ? () => true : hasMaskedName;
+      const problem = problemOfRows(itemsIn(before), itemsIn(after), rows, isMasked, budget);
       if (problem !== undefined) return { problem };
     }
     return writeValue(after);

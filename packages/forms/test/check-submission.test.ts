@@ -193,7 +193,5 @@ it('names the field of each violation that has one', () => {
     { field: 'a.b', message: 'is required' },
     { field: '', message: 'the form is invalid' },
   ];
-  expect(formatViolations(violations)).toBe(
-    "Expected the variables to match the form, but 'a.b' is required; the form is invalid",
-  );
+  expect(formatViolations(violations)).toBe("'a.b' is required; the form is invalid");
 });

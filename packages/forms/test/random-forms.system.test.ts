@@ -1,12 +1,14 @@
 // Properties of every form. e2e/pages/form-check.test.ts tries them in a browser.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { componentsIn, lostValues, randomActions, randomForm } from '@grevy/test-support/models/random-forms';
 import { sentVariables } from '../src/index.js';
 import { task } from './task.js';
 
-const CASES = fc.sample(fc.tuple(randomForm, randomActions), Number(process.env['GREVY_RANDOM_RUNS'] ?? 150));
+const CASES = await fc.sample(fc.tuple(randomForm, randomActions), {
+  numRuns: Number(process.env['GREVY_RANDOM_RUNS'] ?? 150),
+});
 const ENTRIES = ['a', 'b', 'a longer text', 1, 2, 7, '2', true, false, ['a'], ['b', 1], '2999-01-31'];
 
 /** Makes the same entries in each form. The first form decides which are possible. */

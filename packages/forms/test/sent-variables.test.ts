@@ -20,8 +20,9 @@ function sent(component, opened, latest = opened, entries = {}) {
 
 describe('an untouched field', () => {
   it.each([
-    ['sends what the person saw', {}, { x: 2 }, { x: 1 }],
-    ['restores a removed variable', {}, {}, { x: 1 }],
+    ['sends what the person saw', {}, { x: 1, other: 2 }, { x: 1 }],
+    ['does not overwrite a newer value', {}, { x: 2 }, OUTDATED],
+    ['does not restore a removed variable', {}, {}, OUTDATED],
     ['leaves a newer value if it is read-only', { readonly: true }, { x: 2 }, {}],
     ['sends nothing if it is disabled', { disabled: true }, {}, {}],
     ['sends nothing if it is hidden', hiddenIf('=true'), {}, {}],
@@ -31,7 +32,7 @@ describe('an untouched field', () => {
   });
 
   it.each([
-    [{}, { x: 2 }, { x: null }],
+    [{}, { x: '' }, { x: null }],
     [{ x: null }, { x: null }, { x: null }],
   ])('that showed %j is sent empty over %j', (opened, latest, expected) => {
     expect(sent(field('number', 'x'), opened, latest)).toEqual(expected);
@@ -49,6 +50,11 @@ describe('an untouched field', () => {
 it.each([
   ['a.n', { a: { n: 1, b: 1 } }, { a: { n: 1, b: 2 } }, { a: { n: 5 } }, { a: { n: 5, b: 2 } }],
   ['a.n', { a: { n: 1 } }, { a: MASKED }, { a: { n: 5 } }, OUTDATED],
+  ['n', { n: 1 }, { n: 2 }, { n: 5 }, OUTDATED],
+  ['n', { n: 1 }, { n: 5 }, { n: 5 }, { n: 5 }],
+  ['n', {}, { n: null }, { n: 5 }, { n: 5 }],
+  ['a.n', { a: { n: 1, iban: MASKED } }, { a: { n: 2, iban: MASKED } }, {}, OUTDATED],
+  ['a.0.n', { a: [{ id: 1 }, { id: 2 }] }, { a: [{ id: 2 }, { id: 1 }] }, { a: [{ n: 5 }] }, OUTDATED],
   ['a.n', { a: 'text' }, undefined, {}, { a: 'text' }],
   ['a.n', { a: 'text' }, undefined, { a: { n: 5 } }, { a: { n: 5 } }],
   ['a.1', { a: [1, 2, 3] }, undefined, { a: { 1: 5 } }, { a: [1, 5, 3] }],
@@ -69,14 +75,16 @@ it.each([
 
 describe('a list that somebody else has changed', () => {
   const [one, two] = [1, 2].map((n) => ({ id: n, n }));
+  const masked = [1, 2].map((n) => ({ n, iban: MASKED }));
   const FIXED = { allowAddRemove: false };
 
   it.each([
-    ['in a field', {}, [one], [{ ...one, n: 9 }], { rows: [one] }],
-    ['in a field, with fixed rows', FIXED, [one], [{ ...one, n: 9 }], { rows: [one] }],
+    ['in a field', {}, [one], [{ ...one, n: 9 }], OUTDATED],
+    ['in a field, with fixed rows', FIXED, [one], [{ ...one, n: 9 }], OUTDATED],
     ['outside the fields', {}, [one], [{ ...one, id: 9 }], OUTDATED],
     ['in its order', {}, [one, two], [two, one], OUTDATED],
-    ['by a row that the person could remove', {}, [one], [one, two], { rows: [one] }],
+    ['by a row that the person could remove', {}, [one], [one, two], OUTDATED],
+    ['in its order, beside masked values', {}, masked, masked.toReversed(), OUTDATED],
     ['by a row that the person cannot remove', FIXED, [one], [one, two], OUTDATED],
     [
       'by a row, beside a masked value',

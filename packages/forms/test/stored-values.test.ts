@@ -21,11 +21,6 @@ it('keeps a string of which a part was hidden, unless it was edited', () => {
   expect(withStoredValues('{"new":"a (hidden) column"}', stored)).toBe('{"new":"a (hidden) column"}');
 });
 
-it('keeps the values of rows that are edited in place', () => {
-  const edited = JSON.stringify([row('Ann', 'DE'), row('Bob', 'DE'), row('Eve', 'XX', 'E')]);
-  expect(JSON.parse(withStoredValues(edited, ROWS)).map(({ iban }) => iban)).toEqual(['A', 'B', 'E']);
-});
-
 it.each([
   ['removed', [row('Bob', 'XX')]],
   ['swapped and edited', [row('Bob', 'DE'), row('Ann', 'DE')]],
@@ -38,36 +33,78 @@ it.each([
   expect(withStoredValues(JSON.stringify(edited), ROWS)).toHaveProperty('problem');
 });
 
-const ibansOf = (edited, stored) => {
-  const kept = withStoredValues(JSON.stringify(edited), JSON.stringify(stored));
-  return (
-    kept.problem ??
-    JSON.parse(kept)
-      .map(({ iban }) => iban)
-      .join('')
-  );
+const MASKS = { name: 'rows', names: /^(iban|bic)$/, values: [] };
+const keptOf = (edited, stored) => withStoredValues(JSON.stringify(edited), JSON.stringify(stored), MASKS);
+const ibansOf = (edited, stored = JSON.parse(ROWS)) => {
+  const kept = keptOf(edited, stored);
+  return kept.problem ?? JSON.parse(kept).reduce((all, { iban }) => all + iban, '');
 };
+const [ANN, BOB] = [row('Ann', 'XX'), row('Bob', 'XX')];
 
-it('recognizes a changed row by the fields that it has kept, or because all others are known', () => {
-  expect(ibansOf([row('Anne', 'XX'), row('Bob', 'XX')], JSON.parse(ROWS))).toBe('AB');
-  expect(ibansOf([row('Anne', 'DE'), row('Rob', 'FR')], [row('Ann', 'DE', 'A'), row('Bob', 'FR', 'B')])).toBe(
-    'AB',
-  );
-  const grid = ['Ann', 'Bob'].flatMap((name) => ['DE', 'FR'].map((country) => row(name, country)));
-  const stored = grid.map((each, index) => ({ ...each, iban: 'ABCD'[index] }));
-  expect(
-    ibansOf(
-      grid.map((each, amount) => ({ ...each, amount })),
-      stored,
-    ),
-  ).toBe('ABCD');
+it('keeps the values of unchanged rows, whatever becomes of the others', () => {
+  expect(ibansOf([ANN, BOB, row('Eve', 'XX', 'E')])).toBe('ABE');
+  expect(ibansOf([row('Eve', 'FR', 'E'), BOB])).toBe('EB');
+  expect(ibansOf([ANN])).toBe('A');
 });
 
-it('does not guess which of two rows that look the same was changed', () => {
+it('keeps the values of a list that differs in one field', () => {
+  for (const edited of [row('Rob', 'XX'), row('Bob', 'DE'), row('Bob'), { ...BOB, amount: 1 }])
+    expect(ibansOf([ANN, edited])).toBe('AB');
+});
+
+it.each([
+  ['is a copy of another row', [ANN, ANN]],
+  ['differs in two fields', [ANN, row('Eve', 'FR')]],
+  ['differs in two fields, and shares a third', [ANN, { ...row('Eve', 'XX'), amount: 1 }]],
+  ['is not the only changed row', [row('Rob', 'XX'), row('Zed', 'XX', 'Z')]],
+  ['may have moved up', [row('Rob', 'XX')]],
+  ['may have been inserted', [ANN, row('Eve', 'XX'), row('Bob', 'XX', 'B')]],
+])('gives no masked value to a changed row that %s', (_, edited) => {
+  expect(ibansOf(edited)).toBe('UNRECOGNIZED_ROW');
+});
+
+it('compares rows by meaning, and with every digit', () => {
+  const keptWith = (fields) =>
+    withStoredValues(
+      `[{"iban":"(hidden)","d":2,${fields}}]`,
+      '[{"d":1,"a":10.0,"b":1.50,"c":9007199254740993,"iban":"A"}]',
+    );
+  expect(keptWith('"c":9007199254740993,"b":1.5,"a":10')).toContain('"iban":"A"');
+  expect(keptWith('"c":9007199254740992,"b":1.5,"a":10')).toHaveProperty('problem');
+  expect(keptWith('"c":9007199254740993,"b":1.5,"a":1')).toHaveProperty('problem');
+});
+
+it('does not tell whether a masked value that is given is the stored one', () => {
+  const stored = [{ ...row('Ann', 'XX', 'A'), bic: 'right' }];
+  for (const bic of ['right', 'wrong']) expect(ibansOf([{ ...ANN, bic }], stored)).toBe('A');
+});
+
+it('keeps the values of rows that look the same only if all of them are kept', () => {
   const twins = [row('Ann', 'XX', 'A'), row('Ann', 'XX', 'B')];
-  expect(ibansOf([row('Ann', 'XX'), row('Zoe', 'XX')], twins)).toBe('UNRECOGNIZED_ROW');
-  expect(ibansOf([row('Ann', 'DE'), row('Ann', 'DE')], twins)).toBe('AB');
-  expect(ibansOf([row('Ann', 'XX'), row('Zoe', 'XX', 'Z')], twins)).toBe('AZ');
+  expect(ibansOf([ANN, ANN, row('Ann', 'XX', 'C')], twins)).toBe('ABC');
+  for (const rest of [[], [row('Zoe', 'XX', 'Z')], [row('Ann', 'XX', 'Z')], [twins[1]]])
+    expect(ibansOf([ANN, ...rest], twins)).toBe('MOVED_ROWS');
+  expect(ibansOf([ANN, row('Zoe', 'XX')], twins)).toBe('UNRECOGNIZED_ROW');
+  const notes = ['To DE01', 'To DE02'];
+  expect(keptOf(['To (hidden)'], notes)).toEqual({ problem: 'MOVED_ROWS' });
+  expect(keptOf(['To (hidden)', 'To DE02'], notes)).toBe(JSON.stringify(notes));
+});
+
+it('applies the rule to every row around a placeholder, but to no object outside a list', () => {
+  const batch = (title, id, rows) => ({ title, batches: [{ id, rows }] });
+  const stored = batch('May', 1, JSON.parse(ROWS));
+  expect(JSON.parse(keptOf(batch('June', 1, [ANN, BOB]), stored))).toEqual({ ...stored, title: 'June' });
+  expect(ibansOf(batch('May', 2, [ANN, row('Bob', 'DE')]), stored)).toBe('UNRECOGNIZED_ROW');
+});
+
+it('keeps the values of a long list', { tags: 'long' }, () => {
+  const stored = Array.from({ length: 20_000 }, (_, id) => ({
+    id,
+    ...row('Ann', 'XX', `DE${id}`),
+    amount: 1.5,
+  }));
+  const edited = stored.map((each) => ({ ...each, iban: '(hidden)' }));
+  expect(keptOf(edited, stored) === JSON.stringify(stored)).toBe(true);
 });
 
 it.each([

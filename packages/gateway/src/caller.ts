@@ -66,3 +66,14 @@ export const NOBODY: Identified = {};
 
 /** Admits every call as anonymous (authentication mode `none`). */
 export const noAuthentication: Authenticate = () => NOBODY;
+
+/** Returns a caller that acts for the same client with another access. */
+export function withAccess(caller: Caller, access: Access): Caller {
+  return {
+    access,
+    get gone() {
+      return caller.gone;
+    },
+    answered: (partitionId, position) => caller.answered?.(partitionId, position),
+  };
+}

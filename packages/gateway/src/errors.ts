@@ -5,6 +5,7 @@
 import { isHoldRejection, rejectionMessage, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';
 import { isoDuration } from '@grevy/protocol/iso-duration';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { GrpcError, StatusCode, type StatusDetail } from './grpc/status.js';
 import { MAX_OPEN_JOB_STREAMS, MAX_OPEN_POLLS, MAX_WAITING_COMMANDS } from './limits.js';
 
@@ -103,7 +104,7 @@ export class PermanentError extends GrpcError {
 }
 
 export function partitionNotFound(partitionId: number, mayExist: boolean): GrpcError {
-  const message = `Expected to execute command on partition ${partitionId}, but either it does not exist, or the gateway is not yet aware of it`;
+  const message = errorMessageOf('PARTITION_NOT_FOUND', String(partitionId));
   if (mayExist) return unavailable(message);
   return new PermanentError(
     message,
@@ -117,8 +118,7 @@ export function partitionNotFound(partitionId: number, mayExist: boolean): GrpcE
  * The error for a request that needs the disabled read model. Camunda's clients recognize it by the words "secondary storage".
  */
 export function noReadModel(): GrpcError {
-  const message =
-    'This request needs secondary storage, but this server has no read model, so it accepts only single commands (setting grevy.readModel.enabled).';
+  const message = errorMessageOf('NO_READ_MODEL');
   return new PermanentError(message, permissionDenied(message));
 }
 
@@ -133,15 +133,11 @@ export function secretOfJobUnreadable(): GrpcError {
 }
 
 export function noTopologyForCreate(): GrpcError {
-  return unavailable(
-    'Expected to send the request to a partition in the topology, but gateway does not know broker topology. Please try again later. If the error persists contact your zeebe operator.',
-  );
+  return unavailable(errorMessageOf('NO_TOPOLOGY'));
 }
 
 export function noTopologyForMessage(correlationKey: string): GrpcError {
-  return unavailable(
-    `Expected to pick partition for message with correlation key '${correlationKey}', but no topology is available`,
-  );
+  return unavailable(errorMessageOf('NO_TOPOLOGY_FOR_MESSAGE', correlationKey));
 }
 
 /** The error for a command that failed on every partition. The status details hold the error of each attempt. */
@@ -176,26 +172,8 @@ export function malformedRequest(rpc: string, cause: string): GrpcError {
   );
 }
 
-export function multiTenancyDisabled(rpc: string, tenantId: string): GrpcError {
-  return invalidArgument(tenantFrame(rpc, tenantId, 'multi-tenancy is disabled'));
-}
-
-export function tenantMissing(rpc: string, tenantId: string): GrpcError {
-  return invalidArgument(tenantFrame(rpc, tenantId, 'no tenant identifier was provided.'));
-}
-
-export function tenantTooLong(rpc: string, tenantId: string): GrpcError {
-  return invalidArgument(tenantFrame(rpc, tenantId, 'tenant identifier is longer than 31 characters'));
-}
-
-export function tenantIllegal(rpc: string, tenantId: string): GrpcError {
-  return invalidArgument(tenantFrame(rpc, tenantId, 'tenant identifier contains illegal characters'));
-}
-
-export function tenantsUnknown(rpc: string, tenantId: string): GrpcError {
-  return invalidArgument(
-    tenantFrame(rpc, tenantId, 'tenant could not be retrieved from the request context'),
-  );
+export function invalidTenant(rpc: string, tenantId: string, detail: string): GrpcError {
+  return invalidArgument(tenantFrame(rpc, tenantId, detail));
 }
 
 export function tenantNotAuthorized(rpc: string, tenantId: string): GrpcError {
@@ -212,47 +190,48 @@ export function tenantListMissing(rpc: string): GrpcError {
   );
 }
 
+/** An error whose status has no details. */
+function plain(code: StatusCode, message: string): GrpcError {
+  return new GrpcError(code, message, [], 'plain');
+}
+
 function tenantFrame(rpc: string, tenantId: string, detail: string): string {
   return `Expected to handle gRPC request ${rpc} with tenant identifier '${tenantId}', but ${detail}`;
 }
 
 /** The error for a call to an unknown path `/service/method` (spec 01 §1). */
 export function methodNotFound(path: string): GrpcError {
-  return new GrpcError(StatusCode.UNIMPLEMENTED, `Method not found: ${path.slice(1)}`, [], 'plain');
+  return plain(StatusCode.UNIMPLEMENTED, `Method not found: ${path.slice(1)}`);
 }
 
 /** The error for a request that exceeds the maximum message size (spec 01 §8.4). */
 export function messageTooLarge(bytes: number, maxMessageSizeBytes: number): GrpcError {
   const message = `gRPC message exceeds maximum size ${maxMessageSizeBytes}: ${bytes}`;
-  return new GrpcError(StatusCode.RESOURCE_EXHAUSTED, message, [], 'plain');
+  return plain(StatusCode.RESOURCE_EXHAUSTED, message);
 }
 
 /** The deadline that the client gave the call has passed. */
 export function deadlineExceeded(): GrpcError {
-  return new GrpcError(StatusCode.DEADLINE_EXCEEDED, 'Deadline exceeded', [], 'plain');
+  return plain(StatusCode.DEADLINE_EXCEEDED, 'Deadline exceeded');
 }
 
 /** The error for a compressed request that exceeds the maximum message size after decompression. */
 export function inflatedMessageTooLarge(maxMessageSizeBytes: number): GrpcError {
-  return new GrpcError(
+  return plain(
     StatusCode.RESOURCE_EXHAUSTED,
     `Decompressed gRPC message exceeds maximum size ${maxMessageSizeBytes}`,
-    [],
-    'plain',
   );
 }
 
 export function compressedMessageInvalid(): GrpcError {
-  return new GrpcError(StatusCode.INTERNAL, 'Failed to decompress message', [], 'plain');
+  return plain(StatusCode.INTERNAL, 'Failed to decompress message');
 }
 
 /** The error for a request that does not fit into the memory budget that all open requests share. */
 export function tooManyRequestBytes(maxBytes: number): GrpcError {
-  return new GrpcError(
+  return plain(
     StatusCode.RESOURCE_EXHAUSTED,
     `Expected to hold requests of at most ${maxBytes} bytes at the same time, but there are more. Please try again later.`,
-    [],
-    'plain',
   );
 }
 
@@ -266,12 +245,9 @@ export function bearerTokenInvalid(): GrpcError {
   return unauthenticated('Failed to parse bearer token, see cause for details');
 }
 
-/**
- * The error that ends a stream whose token has expired, so that the client reopens it with a new token.
- * `runtime/src/long-poll.ts` matches on this text.
- */
+/** The error that ends a stream whose token has expired, so that the client reopens it with a new token. */
 export function bearerTokenExpired(): GrpcError {
-  return unauthenticated('The bearer token of this stream has expired');
+  return unauthenticated(errorMessageOf('TOKEN_EXPIRED'));
 }
 
 export function tenantsNotProvided(): GrpcError {
@@ -279,7 +255,7 @@ export function tenantsNotProvided(): GrpcError {
 }
 
 export function unauthenticated(message: string): GrpcError {
-  return new GrpcError(StatusCode.UNAUTHENTICATED, message, [], 'plain');
+  return plain(StatusCode.UNAUTHENTICATED, message);
 }
 
 /**
@@ -322,26 +298,21 @@ export function clientGone(): GrpcError {
 }
 
 export function streamTypeBlank(): GrpcError {
-  return streamError('Expected to stream activated jobs with type to be present, but it was blank');
+  return plain(
+    StatusCode.INVALID_ARGUMENT,
+    'Expected to stream activated jobs with type to be present, but it was blank',
+  );
 }
 
 export function streamTimeoutInvalid(timeout: string): GrpcError {
-  return streamError(
+  return plain(
+    StatusCode.INVALID_ARGUMENT,
     `Expected to stream activated jobs with timeout to be greater than zero, but it was ${timeout}`,
   );
 }
 
-function streamError(message: string): GrpcError {
-  return new GrpcError(StatusCode.INVALID_ARGUMENT, message, [], 'plain');
-}
-
 export function streamRegistrationFailed(cause: string): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
-    `Failed to register new job stream\nCause: ${cause}`,
-    [],
-    'plain',
-  );
+  return plain(StatusCode.UNAVAILABLE, `Failed to register new job stream\nCause: ${cause}`);
 }
 
 export function readerQueueFull(): GrpcError {
@@ -361,12 +332,7 @@ export function readerTaskTooExpensive(limit: string): GrpcError {
 }
 
 export function shuttingDown(): GrpcError {
-  return new GrpcError(
-    StatusCode.UNAVAILABLE,
-    'The gateway is shutting down. Please try again later.',
-    [],
-    'plain',
-  );
+  return plain(StatusCode.UNAVAILABLE, errorMessageOf('SHUTTING_DOWN'));
 }
 
 /** The error for a call that was still waiting for a broker when the gateway stopped. */
@@ -384,5 +350,5 @@ export function unexpected(message: string): GrpcError {
 
 /** The error for a request with fields that the gateway would have to drop or cannot accept. */
 export function unsupportedFields(rpc: string, sentences: readonly string[]): GrpcError {
-  return new GrpcError(StatusCode.INVALID_ARGUMENT, `${rpc} was not executed. ${sentences.join(' ')}`);
+  return invalidArgument(`${rpc} was not executed. ${sentences.join(' ')}`);
 }

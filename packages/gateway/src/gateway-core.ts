@@ -109,7 +109,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     settings.multiTenancyEnabled,
     ['basic', 'oidc'].includes(settings.authentication.mode),
   );
-  const undelivered = new UndeliveredJobs(bus, settings.requestTimeoutMs, logger);
+  const undelivered = new UndeliveredJobs(bus, settings.requestTimeoutMs, logger, runtime);
   const secrets = new SecretStore(
     options.secretSource ?? new LocalSecrets(settings.secrets ?? {}),
     settings,
@@ -132,6 +132,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     bus: options.bus,
     initialData: settings.identityData?.initialData,
     passwords,
+    maxMessageSizeBytes: settings.maxMessageSizeBytes,
     timeoutMs: settings.requestTimeoutMs,
     runtime,
     logger,
@@ -201,7 +202,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
       identity.close();
       people.close();
       signOuts.close();
-      await Promise.all([undelivered.settled(), reader.close()]);
+      await Promise.all([undelivered.close(), reader.close()]);
     },
   };
 }

@@ -18,7 +18,6 @@ import { estimatedBytes } from '@grevy/runtime/memory';
 import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused, handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import { changeOfRpc } from './audit/rpc-changes.js';
-import { areKeysAccepted } from './idempotency-keys.js';
 import { installationIdOf } from './installation-id.js';
 import { masksOfGateway } from './settings.js';
 import type { Authentication } from './auth/authentication.js';
@@ -121,7 +120,7 @@ function unaryMethod<N extends keyof UnaryCalls>(rpc: UnaryRpc<N>, services: Gat
           [INSTALLATION_HEADER]: installationIdOf(topology),
           ...(downBrokerIds.length > 0 && { [DOWN_BROKERS_TRAILER]: downBrokerIds.join() }),
           ...(topology?.isCopy === true && { [COPY_TRAILER]: 'true' }),
-          ...(areKeysAccepted(topology) && { [IDEMPOTENCY_TRAILER]: 'accepted' }),
+          [IDEMPOTENCY_TRAILER]: 'accepted',
         });
       }
       calls.answered(begunMs);

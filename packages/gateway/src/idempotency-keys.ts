@@ -3,7 +3,7 @@
  * stored, so their derivation must never change.
  */
 import { createHash } from 'node:crypto';
-import { type ClusterTopology, FEATURE_LEVELS, type ValueOf, withSortedProperties } from '@grevy/protocol';
+import { type ValueOf, withSortedProperties } from '@grevy/protocol';
 import { IDEMPOTENCY_KEY_RULE, idempotencyKeyIn } from '@grevy/protocol/idempotency-header';
 import type { Caller } from './caller.js';
 import type { CommandServices } from './command.js';
@@ -64,17 +64,6 @@ export function warnOfIgnoredKey({ idempotencyHeader }: Caller, { commands, logg
     'The header Idempotency-Key is ignored for messages, signals and conditional starts, so a repeated request takes effect again. ' +
       'To make a message safe to repeat, publish it with a messageId and a time to live. This is logged only once.',
   );
-}
-
-/**
- * Whether the cluster honours idempotency keys. It does not while a broker is older than 1.6, because that broker's gateway would
- * ignore them.
- */
-export function areKeysAccepted(cluster: ClusterTopology | undefined): boolean {
-  const level = cluster?.lowerFeatureLevel ?? Infinity;
-  // The cluster's feature level is INITIAL until every broker has reported its level. INITIAL is therefore accepted, because it
-  // does not mean that a broker is old.
-  return level === FEATURE_LEVELS.INITIAL || level >= FEATURE_LEVELS.GREVY_1_6;
 }
 
 function hashOf(parts: readonly unknown[]): string {

@@ -4,6 +4,7 @@
  */
 import type { GatewayCalls, LocalCall, LocalStream } from '@grevy/protocol';
 import { markAcceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
+import { withTimeout } from '@grevy/runtime';
 import { handleStreaming, handleUnary } from './audit/audited-rpcs.js';
 import type { Caller } from './caller.js';
 import { callerOf, grpcErrorOf, type GatewayServices } from './gateway-service.js';
@@ -12,7 +13,6 @@ import type { ServerStreamingCalls, UnaryCalls } from './grpc/messages.js';
 import { ObservedCalls } from './grpc/observed-method.js';
 import { GrpcError, StatusCode } from './grpc/status.js';
 import type { MethodHandler, ResponseStream } from './grpc/transport.js';
-import { areKeysAccepted } from './idempotency-keys.js';
 import { handleRestCall, isRestCall, type RestCallSources } from './rest-calls.js';
 import { isStreaming, isUnary, STREAMING_RPCS, UNARY_RPCS } from './rpc/rpc-tables.js';
 import { StreamResponses } from './rpc/stream-responses.js';
@@ -41,8 +41,7 @@ export class InProcessCalls implements GatewayCalls {
       begunMs = calls.begun();
       const response = await this.#handle(name, request, caller);
       calls.answered(begunMs);
-      if (name === 'Topology' && areKeysAccepted(services.bus.topology()))
-        markAcceptsIdempotencyKeys(response);
+      if (name === 'Topology') markAcceptsIdempotencyKeys(response);
       return response;
     } catch (error) {
       if (begunMs !== undefined) calls.failed(begunMs, error);
@@ -59,15 +58,10 @@ export class InProcessCalls implements GatewayCalls {
   }
 
   /** Resolves when all unary calls have been answered, or after `graceMs`. */
-  idle(graceMs: number): Promise<void> {
-    if (this.#openCalls === 0) return Promise.resolve();
-    return new Promise((resolve) => {
-      const timer = this.services.runtime.after(graceMs, resolve);
-      this.#onIdle = () => {
-        timer.cancel();
-        resolve();
-      };
-    });
+  async idle(graceMs: number): Promise<void> {
+    if (this.#openCalls === 0) return;
+    const idle = new Promise<void>((resolve) => (this.#onIdle = resolve));
+    await withTimeout(idle, this.services.runtime, graceMs);
   }
 
   /** Runs a call that exists only in the REST API and has no RPC. */

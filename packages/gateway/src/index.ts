@@ -56,7 +56,7 @@ export type { GatewayObserver, ObservedCall, UnsentReason } from './observer.js'
 export type { Holder } from './people/membership-graph.js';
 export { PeopleDirectory, type PersonType } from './people/people-directory.js';
 export { RefusalLog } from './refusal-log.js';
-export { reportedVersion, VERSION_8_9, VERSION_8_10 } from './reported-version.js';
+export { VERSION_8_9, VERSION_8_10 } from './reported-version.js';
 export { RPC_NAMES } from './rpc/rpc-tables.js';
 export type { GatewaySettings } from './settings.js';
 export { contextOf, type TlsKeys, type TlsSettings, readTlsKeys } from './tls.js';

@@ -138,6 +138,12 @@ export const MAX_READING_PAUSE_MS = 250;
 export const MAX_PUSH_WAIT_MS = 500;
 export const MAX_PUSH_WAIT_SHARE = 0.1;
 
+/** A pushed job that has reached no client is left to time out if less than both of these remain of its lease. */
+export const YIELD_MARGIN = { maxMs: 30_000, leaseShare: 0.5 } as const;
+
+/** The largest request that ends a poll or a job stream, in bytes. It has only the ID of that call. */
+export const MAX_END_CALL_REQUEST_BYTES = 128;
+
 /**
  * How often the gateway checks the pushed jobs that wait for buffer space, in ms. It checks their deadlines and their clients.
  */

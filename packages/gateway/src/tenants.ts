@@ -9,15 +9,7 @@ import {
   MAX_TENANT_ID_LENGTH,
 } from '@grevy/protocol';
 import type { Identified } from './caller.js';
-import {
-  multiTenancyDisabled,
-  tenantIllegal,
-  tenantListMissing,
-  tenantMissing,
-  tenantNotAuthorized,
-  tenantTooLong,
-  tenantsUnknown,
-} from './errors.js';
+import { tenantListMissing, tenantNotAuthorized, invalidTenant } from './errors.js';
 
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
 /**
@@ -63,7 +55,7 @@ export class Tenants {
   ofRequest(rpc: string, tenantId: string, access: Access): string {
     if (this.multiTenancyEnabled) return checked(rpc, tenantId, access, this.areStored);
     if (isBlank(tenantId) || tenantId === DEFAULT_TENANT_ID) return DEFAULT_TENANT_ID;
-    throw multiTenancyDisabled(rpc, tenantId);
+    throw invalidTenant(rpc, tenantId, 'multi-tenancy is disabled');
   }
 
   /**
@@ -97,13 +89,16 @@ export class Tenants {
 }
 
 function checked(rpc: string, tenantId: string, access: Access, areStored: boolean): string {
-  if (isBlank(tenantId)) throw tenantMissing(rpc, tenantId);
+  if (isBlank(tenantId)) throw invalidTenant(rpc, tenantId, 'no tenant identifier was provided.');
   // The checks below apply the rules of Zeebe 8.3 for tenant ids. A tenant in Grevy's own identity store skips them, because its
   // id may be longer and contain more kinds of characters (spec 32 §1).
   if (areStored && hasAccessToTenant(access, tenantId)) return tenantId;
-  if (tenantId.length > MAX_TENANT_ID_LENGTH) throw tenantTooLong(rpc, tenantId);
-  if (tenantId !== DEFAULT_TENANT_ID && !LEGAL_TENANT_ID.test(tenantId)) throw tenantIllegal(rpc, tenantId);
-  if (access.tenants === UNKNOWN_TENANTS) throw tenantsUnknown(rpc, tenantId);
+  if (tenantId.length > MAX_TENANT_ID_LENGTH)
+    throw invalidTenant(rpc, tenantId, 'tenant identifier is longer than 31 characters');
+  if (tenantId !== DEFAULT_TENANT_ID && !LEGAL_TENANT_ID.test(tenantId))
+    throw invalidTenant(rpc, tenantId, 'tenant identifier contains illegal characters');
+  if (access.tenants === UNKNOWN_TENANTS)
+    throw invalidTenant(rpc, tenantId, 'tenant could not be retrieved from the request context');
   if (!hasAccessToTenant(access, tenantId)) throw tenantNotAuthorized(rpc, tenantId);
   return tenantId;
 }

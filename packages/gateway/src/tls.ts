@@ -3,7 +3,7 @@ import { X509Certificate, createPrivateKey } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { createSecureContext, type SecureContextOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
-import { pemOf } from '@grevy/runtime/text-file';
+import { pemOf } from '@grevy/runtime/pem';
 
 export interface TlsSettings {
   readonly enabled: boolean;

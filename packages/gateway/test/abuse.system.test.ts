@@ -110,7 +110,7 @@ function closeCode(stream: ClientHttp2Stream): Promise<number> {
 }
 
 /**
- * Cancels the calls, then closes. Destroying a session while it sends a large request aborts Node 20 now and then, and
+ * Cancels the calls, then closes. Destroying a session while it sends a large request can abort Node.js, and
  * this client runs in the process of the test.
  */
 async function leave(session: ClientHttp2Session, streams: readonly ClientHttp2Stream[]): Promise<void> {

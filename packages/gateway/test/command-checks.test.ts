@@ -1,16 +1,12 @@
-// What the gateway rejects before a command reaches a log, and what it sends to brokers of an older version.
+// What the gateway rejects before a command reaches a log.
 import {
   DEFAULT_TENANT_ID,
-  FEATURE_LEVELS,
   FULL_ACCESS,
   listedTenants,
   makeKey,
   MAX_NUMBER_LENGTH,
   NO_KEY,
-  upgradeNotFinished,
-  upgradeNotFinishedMessage,
 } from '@grevy/protocol';
-import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 import { describe, expect, it } from 'vitest';
 import { activateAdHocElements } from '../src/commands/activate-ad-hoc-elements.js';
 import { broadcastSignal } from '../src/commands/broadcast-signal.js';
@@ -20,7 +16,6 @@ import { correlateMessage } from '../src/commands/correlate-message.js';
 import { createProcessInstance } from '../src/commands/create-process-instance.js';
 import { editVariables } from '../src/commands/edit-variables.js';
 import { evaluateConditional } from '../src/commands/evaluate-conditional.js';
-import { migrateProcessInstance } from '../src/commands/migrate-process-instance.js';
 import { releaseJobs, retryJobsNow } from '../src/commands/recover-jobs.js';
 import { updateJob } from '../src/commands/update-job.js';
 import { assignUserTaskToGroup, completeUserTask } from '../src/commands/user-tasks.js';
@@ -44,7 +39,6 @@ const withEntries = (count: number) => ({
   ...VARIABLE,
   metadata: new Map(Array.from({ length: count }, (_, index) => [`n${index}`, index])),
 });
-const duringUpgrade = (feature: string) => `FAILED_PRECONDITION: ${upgradeNotFinishedMessage(feature)}`;
 
 it.each([
   ['no such job', updateJob, { jobKey: FOREIGN, retries: 1 }],
@@ -181,57 +175,5 @@ describe('an Idempotency-Key', () => {
 
     const [first, ...others] = bus.commands.map(({ value }) => value.requestHash);
     expect(others.map((hash) => hash === first)).toEqual([true, false]);
-  });
-
-  it('is named as the feature that an older broker lacks', async () => {
-    const { bus, execute } = scriptedGateway();
-    bus.script = upgradeNotFinished;
-    expect(await execute(createProcessInstance, START, caller)).toBe(duringUpgrade('An Idempotency-Key'));
-  });
-});
-
-describe('during an upgrade', () => {
-  it('no edit by path is sent, not even as a dry run', async () => {
-    const { bus, execute } = scriptedGateway();
-    bus.setTopology({ ...topologyOf(1), lowerFeatureLevel: FEATURE_LEVELS.GREVY_1_6 - 1 });
-
-    expect([await execute(editVariables, { ...edit({}), isDryRun: true }), bus.sent]).toEqual([
-      duringUpgrade('Editing variables by path, with force or with a preview'),
-      [],
-    ]);
-  });
-
-  it('a user task is completed as a job, and only if that job is a user task', async () => {
-    const { bus, execute } = scriptedGateway();
-    bus.script = (command) => (command.valueType === 'JOB' ? accept(command) : upgradeNotFinished());
-
-    expect(await execute(completeUserTask, { userTaskKey: KEY, variables: '{"ok":true}' })).toBe('done');
-    expect(bus.commands).toMatchObject([
-      { valueType: 'USER_TASK' },
-      {
-        intent: 'COMPLETE',
-        key: KEY,
-        value: { type: 'io.camunda.zeebe:userTask', variables: '{"ok":true}' },
-      },
-    ]);
-  });
-
-  it.each([
-    ['drops the newest report first', (value) => !value.reportsKeptProperties, 'done', [5, 4, 3, 2]],
-    [
-      'fails if that does not help',
-      () => false,
-      duringUpgrade('A feature of this request'),
-      [5, 4, 3, 2, 1, 0],
-    ],
-  ])('a migration %s', async (_, isReadable, outcome, reportCounts) => {
-    const { bus, execute } = scriptedGateway();
-    bus.script = (command) => (isReadable(command.value) ? accept(command) : upgradeNotFinished());
-    const plan = { targetProcessDefinitionKey: KEY, mappingInstructions: [], mapsEqualIds: true };
-    const reportsOf = ({ value }) =>
-      Object.keys(value).filter((name) => /^reports/.test(name) && value[name]);
-
-    expect(await execute(migrateProcessInstance, { ...plan, processInstanceKey: KEY })).toBe(outcome);
-    expect(bus.commands.map((command) => reportsOf(command).length)).toEqual(reportCounts);
   });
 });

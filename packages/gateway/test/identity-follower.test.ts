@@ -9,7 +9,6 @@ import { IDENTITY_POLL_MS, MAX_IDENTITY_AGE_MS } from '../src/limits.js';
 
 const TIMEOUT_MS = 1_000;
 const DOWN = { kind: 'failed', code: 'UNAVAILABLE' };
-const UPGRADING = { kind: 'failed', code: 'UPGRADE_NOT_FINISHED' };
 const users = (...names: string[]) => ({
   users: names.map((username) => ({ username, password: 'secret' })),
 });
@@ -44,6 +43,7 @@ class Partition {
       bus: this,
       initialData,
       passwords,
+      maxMessageSizeBytes: 4_000_000,
       timeoutMs: TIMEOUT_MS,
       runtime,
       logger,
@@ -170,42 +170,6 @@ it.each([
   expect([usernamesIn(follower.data), partition.count('APPLY')]).toEqual([[], 1]);
   expect(partition.logger.warn.mock.calls).toEqual([[{}, expect.stringContaining('Too many')]]);
 });
-
-it('postpones new entries during an upgrade, and says so once', async () => {
-  const partition = new Partition();
-  await partition.store(users('ada'));
-  partition.logger.info.mockClear();
-  partition.outcomes = { APPLY: UPGRADING };
-  const follower = partition.follower(users('ada', 'bo'));
-  await partition.pass(2);
-  expect([usernamesIn(follower.data), partition.logger.info.mock.calls.length]).toEqual([['ada'], 1]);
-
-  partition.outcomes = {};
-
-  expect(usernamesIn(await follower.refresh())).toEqual(['ada', 'bo']);
-  expect(partition.logger.info).toHaveBeenLastCalledWith({}, expect.stringMatching(/was added.*bo$/));
-});
-
-it.each([
-  ['stores them with the older command', { APPLY: UPGRADING }, true],
-  ['uses them unstored if it knows neither command', { APPLY: UPGRADING, INITIALIZE: UPGRADING }, false],
-])(
-  'gives an older, empty cluster the authorizations of a ready role, and %s',
-  async (_, outcomes, isStored) => {
-    const partition = new Partition();
-    partition.outcomes = outcomes;
-    const readyRoles = [{ role: 'clerk', ownerType: 'USER', ownerId: 'ada' }];
-
-    const data = await partition.follower({ ...users('ada'), readyRoles }).current();
-
-    expect([usernamesIn(data), data.roleAssignments, data.authorizations.length > 0]).toEqual([
-      ['ada'],
-      [],
-      true,
-    ]);
-    expect(partition.engine.state.identities.size > 0).toBe(isStored);
-  },
-);
 
 it('lets no call wait once an outage has outlasted the timeout, and serves the first one after it', async () => {
   const partition = new Partition();

@@ -1,7 +1,6 @@
 // Clients in the same process are admitted, refused and shut down like those over gRPC.
-import { ALL_PERMISSIONS, FEATURE_LEVELS, keyToText, makeKey } from '@grevy/protocol';
+import { ALL_PERMISSIONS, keyToText, makeKey } from '@grevy/protocol';
 import { acceptsIdempotencyKeys } from '@grevy/protocol/idempotency-header';
-import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 import { expect, it } from 'vitest';
 import { DEFAULT_IDENTITY } from '../src/index.js';
 import { accept, scriptedGateway } from './scripted-gateway.js';
@@ -48,15 +47,9 @@ it.each([
   expect(bus.auditEntries.map(({ value }) => value.entityKey)).toEqual(Array(count).fill(userTaskKey));
 });
 
-it.each([
-  [undefined, true],
-  [FEATURE_LEVELS.INITIAL, true],
-  [FEATURE_LEVELS.GREVY_1_6 - 1, false],
-  [FEATURE_LEVELS.GREVY_1_6, true],
-])('accepts idempotency keys at the feature level %s: %s', async (lowerFeatureLevel, accepts) => {
-  const { bus, gateway } = scriptedGateway();
-  bus.setTopology({ ...topologyOf(1), lowerFeatureLevel });
-  expect(acceptsIdempotencyKeys(await gateway.calls.unary('Topology', {}, CALL))).toBe(accepts);
+it('accepts idempotency keys', async () => {
+  const { gateway } = scriptedGateway();
+  expect(acceptsIdempotencyKeys(await gateway.calls.unary('Topology', {}, CALL))).toBe(true);
 });
 
 it.each([

@@ -7,7 +7,7 @@ import {
   keyToText,
   makeKey,
 } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { durationMs, int64OfKey, int64Text, keyOfInt64, partitionOfInt64 } from '../src/grpc/int64.js';
 import { MAX_DURATION_MS } from '../src/limits.js';
@@ -21,8 +21,8 @@ function halves(value: bigint) {
   return { low: Number(BigInt.asIntN(32, value)), high: Number(BigInt.asIntN(32, value >> 32n)) };
 }
 
-test('a key has the same 64-bit form as in the protocol, and comes back from it', () => {
-  fc.assert(
+test('a key has the same 64-bit form as in the protocol, and comes back from it', async () => {
+  await fc.assert(
     fc.property(anyKey, (key) => {
       const int64 = int64OfKey(key);
       expect(int64).toEqual(halves(keyToInt64(key)));
@@ -33,17 +33,17 @@ test('a key has the same 64-bit form as in the protocol, and comes back from it'
   expect(keyOfInt64(int64OfKey(NO_KEY))).toBe(NO_KEY);
 });
 
-test('any 64-bit integer is the key that it is in the protocol, if it is one', () => {
+test('any 64-bit integer is the key that it is in the protocol, if it is one', async () => {
   const small = fc.bigInt({ min: -2n, max: BigInt(MAX_KEY_COUNTER) + 2n });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(anyInt64, small, fc.constant(0n)), (value) => {
       expect(keyOfInt64(halves(value))).toBe(keyFromInt64(value));
     }),
   );
 });
 
-test('any 64-bit integer has its exact text, sign and partition', () => {
-  fc.assert(
+test('any 64-bit integer has its exact text, sign and partition', async () => {
+  await fc.assert(
     fc.property(anyInt64, (value) => {
       expect(int64Text(halves(value))).toBe(value.toString());
       expect(partitionOfInt64(halves(value))).toBe(Number(value >> 51n));
@@ -51,8 +51,8 @@ test('any 64-bit integer has its exact text, sign and partition', () => {
   );
 });
 
-test('a duration is exact, or saturated', () => {
-  fc.assert(
+test('a duration is exact, or saturated', async () => {
+  await fc.assert(
     fc.property(anyInt64, (value) => {
       const limit = BigInt(MAX_DURATION_MS);
       const expected = value > limit ? limit : value < -limit ? -limit : value;

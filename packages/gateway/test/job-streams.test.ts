@@ -1,10 +1,11 @@
 /** Streams of pushed jobs. */
+import { connect, constants } from 'node:http2';
 import { VALUE_TYPES, makeKey } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { status } from '@grpc/grpc-js';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { document } from './answers.js';
-import { GatewayClient, givenGateway } from '@grevy/test-support/gateway/gateway-client';
+import { frame, GatewayClient, givenGateway, requestBytes } from '@grevy/test-support/gateway/gateway-client';
 import { until } from '@grevy/test-support/waiting/until';
 import { SilentLine } from '@grevy/test-support/network/silent-line';
 
@@ -170,6 +171,28 @@ describe('StreamActivatedJobs', () => {
     line.close();
   });
 
+  test.each([
+    [200_000, false],
+    [280_000, true],
+  ])(
+    'a job that its client has not received after %i of 300,000 ms is left to time out: %s',
+    async (ms, isLeft) => {
+      const runtime = new VirtualRuntime();
+      const { address, bus, gateway } = await givenGateway({ runtime });
+      const client = new GatewayClient(address);
+      const stream = client.open('StreamActivatedJobs', { ...STREAM, timeout: '300000' });
+      await until(() => gateway.load.openJobStreams === 1);
+      stream.stream.pause();
+      const held = [...bus.jobStreams][0]?.push(pushed(1, `{"a":"${'x'.repeat(1_000_000)}"}`));
+      runtime.advance(ms);
+
+      stream.stream.cancel();
+
+      expect(await held).toBe(isLeft);
+      client.raw.close();
+    },
+  );
+
   test('jobs that cross the cancellation of their stream were not taken', { tags: 'long' }, async () => {
     const { line, client, stream, push } = await givenOneJobOverLine();
 
@@ -210,15 +233,20 @@ describe('StreamActivatedJobs', () => {
   });
 
   test('a job that a client leaves unread on its way was not taken', async () => {
-    const { bus, client, gateway } = await given();
-    const leaving = client.open('StreamActivatedJobs', STREAM);
+    const { address, bus, client, gateway } = await given();
+    // A client of grpc-js reads ahead even while it is paused.
+    const session = connect(`http://${address}`);
+    onTestFinished(() => session.close());
+    const path = '/gateway_protocol.Gateway/StreamActivatedJobs';
+    const leaving = session.request({ ':method': 'POST', ':path': path, 'content-type': 'application/grpc' });
+    leaving.end(frame(requestBytes('StreamActivatedJobs', STREAM)));
     await until(() => gateway.load.openJobStreams === 1);
     const [registered] = bus.jobStreams;
 
-    leaving.stream.pause();
     const onItsWay = registered?.push(pushed(1, `{"a":"${'x'.repeat(3_000_000)}"}`));
+    await until(() => leaving.readableLength > 0);
     await client.call('Topology', {});
-    leaving.cancel();
+    leaving.close(constants.NGHTTP2_CANCEL);
 
     expect(await onItsWay).toBe(false);
   });

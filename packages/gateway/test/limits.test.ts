@@ -33,7 +33,7 @@ describe('open polls', () => {
     async () => {
       const bus = new ScriptedBus();
       bus.script = () => NO_JOBS;
-      const undelivered = new UndeliveredJobs(bus, 1000, SILENT);
+      const undelivered = new UndeliveredJobs(bus, 1000, SILENT, SYSTEM_RUNTIME);
       const polling = new LongPolling(
         bus,
         new Partitions(bus),

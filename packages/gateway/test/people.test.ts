@@ -168,20 +168,17 @@ it('forgets everybody with a purge', async () => {
   expect([...(await people.current()).ids('USER')]).toEqual(['u-2']);
 });
 
-it.each(['UPGRADE_NOT_FINISHED', 'RESOURCE_EXHAUSTED', 'TIMEOUT'])(
-  'writes an entry by itself after %s',
-  async (code) => {
-    await people.current();
-    fault = { kind: 'failed', code };
-    await signIn({ name: 'Rita' });
-    expect(await entry()).toBeUndefined();
+it.each(['RESOURCE_EXHAUSTED', 'TIMEOUT'])('writes an entry by itself after %s', async (code) => {
+  await people.current();
+  fault = { kind: 'failed', code };
+  await signIn({ name: 'Rita' });
+  expect(await entry()).toBeUndefined();
 
-    fault = undefined;
-    await pass(PEOPLE_RETRY_MS);
+  fault = undefined;
+  await pass(PEOPLE_RETRY_MS);
 
-    expect(engine.state.people.get('u-1').name).toBe('Rita');
-  },
-);
+  expect(engine.state.people.get('u-1').name).toBe('Rita');
+});
 
 it('serves the last version while partition 1 hangs, and never an empty one for an unknown one', async () => {
   await signIn({ name: 'Rita' });

@@ -1,5 +1,5 @@
 /** What `grpc-message` looks like on the wire, and that clients read the text that was meant. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { percentEncoded } from '../src/grpc/percent-encoding.js';
 
@@ -19,8 +19,8 @@ test.each([
 test(
   'every text comes back, for clients that decode all and for those that leave reserved characters alone',
   { tags: 'long' },
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         const encoded = percentEncoded(text);
         expect(encoded).toMatch(/^(?! )[ -~]*(?<! )$/);

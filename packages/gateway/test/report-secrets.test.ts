@@ -1,11 +1,5 @@
 // A worker's report loses the values of secrets at a gateway that has not delivered the job (ADR 225).
-import {
-  DEFAULT_TENANT_ID,
-  makeKey,
-  upgradeNotFinished,
-  VALUE_TYPES,
-  type JobQueueValue,
-} from '@grevy/protocol';
+import { DEFAULT_TENANT_ID, makeKey, VALUE_TYPES, type JobQueueValue } from '@grevy/protocol';
 import { ScriptedBus } from '@grevy/test-support/gateway/scripted-bus';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { completeJob } from '../src/commands/complete-job.js';
@@ -20,10 +14,7 @@ const jobKey = makeKey(1, 7);
 const variables = JSON.stringify({ key: VALUE, own: 'production' });
 const masked = JSON.stringify({ key: REFERENCE, own: 'production' });
 
-function scene(
-  answer: Partial<JobQueueValue> | 'old leader' = { secretNames: ['KEY'] },
-  { hasStore = true } = {},
-) {
+function scene(answer: Partial<JobQueueValue> = { secretNames: ['KEY'] }, { hasStore = true } = {}) {
   const files = new Map([
     ['KEY', VALUE],
     ['STAGE', 'production'],
@@ -32,7 +23,6 @@ function scene(
   bus.script = async ({ valueType, key, value }) => {
     if (valueType !== 'JOB_QUEUE')
       return { kind: 'accepted', record: { valueType, intent: 'COMPLETED', key, value } };
-    if (answer === 'old leader') return upgradeNotFinished();
     const queried = { ...value, tenantId: DEFAULT_TENANT_ID, wasJobActivated: true, ...answer };
     return { kind: 'accepted', record: { valueType, intent: 'QUERIED', key, value: queried } };
   };
@@ -87,10 +77,6 @@ describe('a gateway that has not delivered the job', () => {
     expect(JSON.stringify(await report(completeJob, { result, businessId: VALUE }))).not.toContain('p@ss');
     expect(await report(failJob, failure)).toMatchObject({ variables: '{}', errorMessage: '' });
     expect(await report(throwError, error)).toMatchObject({ variables: '{}', errorCode: '' });
-  });
-
-  it('masks the long secrets of the tenant while the leader is too old to be asked', async () => {
-    expect(await scene('old leader').report(completeJob, {})).toMatchObject({ variables: masked });
   });
 
   it('keeps the other variables if the leader has never seen the job, since that leader may be deposed', async () => {

@@ -1,5 +1,5 @@
 import { VALUE_TYPES, makeKey } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { callCodec } from '../src/grpc/contract.js';
 import { activatedJob } from '../src/jobs/activated-job.js';
@@ -16,8 +16,8 @@ function jobsWith(lengths: readonly number[]) {
 
 const { encodeResponse } = callCodec('ActivateJobs');
 
-test('the message never exceeds the limit, no job is lost, and nothing that fits is left out', () => {
-  fc.assert(
+test('the message never exceeds the limit, no job is lost, and nothing that fits is left out', async () => {
+  await fc.assert(
     fc.property(
       fc.array(fc.integer({ min: 0, max: 2000 }), { maxLength: 12 }),
       fc.integer({ min: 100, max: 8000 }),

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { created, failure, jobAnswer, rejection } from './answers.js';
 import { givenGateway } from '@grevy/test-support/gateway/gateway-client';
 import { until } from '@grevy/test-support/waiting/until';
-import { topologyOf } from '@grevy/test-support/gateway/scripted-bus';
+import { ScriptedBus, topologyOf } from '@grevy/test-support/gateway/scripted-bus';
 
 const CREATE = { bpmnProcessId: 'order', version: -1 };
 const COMPLETE = { jobKey: '2251799813685250' };
@@ -256,8 +256,9 @@ describe('commands for one partition', () => {
 
 describe('messages', () => {
   test('need a topology', async () => {
-    const { bus, client } = await givenGateway();
+    const bus = new ScriptedBus();
     bus.setTopology(undefined);
+    const { client } = await givenGateway({ bus });
 
     const error = await client.failure('PublishMessage', { name: 'm', correlationKey: 'k1' });
 

@@ -66,15 +66,23 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
     }
   }
 
+  /** On Node.js 26, grpc-js cannot connect to an IP address with TLS. */
+  const named = (address: string): string => address.replace('127.0.0.1', 'localhost');
   const trusting = (address: string, name: string): Client =>
-    new Client(address, credentials.createSsl(pem(`${name}.pem`)), { 'grpc.use_local_subchannel_pool': 1 });
+    new Client(named(address), credentials.createSsl(pem(`${name}.pem`)), {
+      'grpc.use_local_subchannel_pool': 1,
+    });
 
   test('a client that trusts the certificate is served, one that does not and one without TLS are not', async () => {
     const { address } = await givenGateway({ tls: keysOf() });
 
     expect(await topologyStatus(trusting(address, 'server'))).toBe(status.OK);
-    expect(await topologyStatus(new Client(address, credentials.createSsl()))).toBe(status.UNAVAILABLE);
-    expect(await topologyStatus(new Client(address, credentials.createInsecure()))).toBe(status.UNAVAILABLE);
+    expect(await topologyStatus(new Client(named(address), credentials.createSsl()))).toBe(
+      status.UNAVAILABLE,
+    );
+    expect(await topologyStatus(new Client(named(address), credentials.createInsecure()))).toBe(
+      status.UNAVAILABLE,
+    );
   });
 
   test('a connection that never begins its handshake is closed, and leaves its place to others', async () => {
@@ -93,8 +101,8 @@ describe.skipIf(!hasOpenssl)('with TLS', () => {
     const known = credentials.createSsl(pem('server.pem'), pem('client.key'), pem('client.pem'));
     const foreign = credentials.createSsl(pem('server.pem'), pem('renewed.key'), pem('renewed.pem'));
 
-    expect(await topologyStatus(new Client(address, known))).toBe(status.OK);
-    expect(await topologyStatus(new Client(address, foreign))).toBe(status.UNAVAILABLE);
+    expect(await topologyStatus(new Client(named(address), known))).toBe(status.OK);
+    expect(await topologyStatus(new Client(named(address), foreign))).toBe(status.UNAVAILABLE);
     expect(await topologyStatus(trusting(address, 'server'))).toBe(status.UNAVAILABLE);
   });
 

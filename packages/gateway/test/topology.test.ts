@@ -33,24 +33,6 @@ describe('Topology', () => {
     });
   });
 
-  test.each([
-    [4, '8.9.0'],
-    [undefined, '8.10.0'],
-  ])(
-    'given the lower feature level %s, then a server for 8.10 reports %s',
-    async (lowerFeatureLevel, version) => {
-      const { bus, client } = await givenGateway({ settings: { gatewayVersion: '8.10.0' } });
-      const topology = topologyOf(1);
-      const brokers = topology.brokers.map((broker) => ({ ...broker, version: '8.10.0' }));
-      bus.setTopology({ ...topology, brokers, lowerFeatureLevel });
-
-      expect(await client.call('Topology', {})).toMatchObject({
-        gatewayVersion: version,
-        brokers: [{ version }],
-      });
-    },
-  );
-
   test('never fails: an unknown cluster is empty, an unhealthy partition says so', async () => {
     const { bus, client } = await givenGateway({ settings: { gatewayVersion: '9.9.9' } });
     bus.setTopology(undefined);

@@ -5,7 +5,7 @@ import module from 'node:module';
 import { join } from 'node:path';
 
 /** As `engines` in package.json says. */
-const OLDEST_NODE = [20, 15];
+const OLDEST_NODE = [26, 2];
 
 /** @param {string} program a file of `dist` */
 export function launch(program) {
@@ -27,8 +27,7 @@ export function launch(program) {
 function cacheCompiledCode() {
   const { XDG_CACHE_HOME, LOCALAPPDATA, HOME } = process.env;
   const directory = XDG_CACHE_HOME || LOCALAPPDATA || (HOME && join(HOME, '.cache'));
-  if (directory && module.enableCompileCache)
-    module.enableCompileCache(join(directory, 'grevy', 'compile-cache'));
+  if (directory) module.enableCompileCache(join(directory, 'grevy', 'compile-cache'));
 }
 
 function refuse(reason) {

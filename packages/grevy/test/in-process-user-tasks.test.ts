@@ -104,20 +104,6 @@ it('names the option that a search in an embedded engine needs', async () => {
   await expect(client.userTasks.search()).rejects.toThrow('readModel: {}');
 });
 
-it('works through a wrapper that has only the members of a transport of 1.0', async () => {
-  const engine = await TestEngine.start();
-  onTestFinished(() => engine.close());
-  await engine.deploy({ name: 'order.bpmn', content: MODEL });
-  const order = await engine.start('order', { urgency: 1 });
-  const client = new GrevyClient({ transport: { ...engine.connection.transport, restCall: undefined } });
-
-  expect((await client.userTasks.search()).items).toHaveLength(2);
-  await client.suspendProcessInstance({ processInstanceKey: order.key });
-  expect(order.state).toBe('suspended');
-  await engine.client.cancelProcessInstance({ processInstanceKey: order.key, skipListeners: true });
-  expect(order.state).toBe('terminated');
-});
-
 it('leaves the response of a mock transport as it is', async () => {
   const response = Object.freeze({ variables: '{"total":1}' });
   const client = new GrevyClient({ transport: { unary: () => async () => response } });

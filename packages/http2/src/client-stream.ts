@@ -59,6 +59,11 @@ export class ClientStream extends Stream {
     return Math.max(super.wantedWindow(), this.#receiver?.windowBytes ?? 0);
   }
 
+  /** A response may have jobs, which would stay locked if they were discarded. */
+  protected get readsAfterError(): boolean {
+    return true;
+  }
+
   protected dataRead(data: Buffer): void {
     this.#receiver?.data(data);
   }

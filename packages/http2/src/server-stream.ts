@@ -73,6 +73,10 @@ export class ServerStream extends Stream {
     return super.arrivedData(data, frameBytes);
   }
 
+  protected get readsAfterError(): boolean {
+    return false;
+  }
+
   protected dataRead(data: Buffer): void {
     this.receiver.data(data);
   }

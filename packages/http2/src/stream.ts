@@ -63,6 +63,7 @@ export abstract class Stream {
   /** The remaining receive window plus the bytes that have arrived but have not been read. */
   #credit: number;
   #isOver = false;
+  #isCutOff = false;
   #isPaused = false;
   /** The data and events that were queued while the stream was paused. */
   #waiting = NONE;
@@ -90,6 +91,7 @@ export abstract class Stream {
    * @param onGrowth is called with each increase of the queued data's memory, in bytes, until the stream is resumed
    */
   pause(onGrowth?: (bytes: number) => void): void {
+    if (this.#isCutOff) return;
     this.#isPaused = true;
     this.#onGrowth = onGrowth;
   }
@@ -119,13 +121,15 @@ export abstract class Stream {
   }
 
   /**
-   * Ends the stream. A normal end is delivered after the queued data. An error discards that data, and is delivered immediately.
+   * Ends the stream. A normal end is delivered after the queued data. An error is delivered immediately.
    */
   end(end: StreamEnd): void {
     if (this.#isOver) return;
     this.#isOver = true;
     for (const { left } of this.unsent.splice(0)) left?.(false);
     if (end.errorCode !== ErrorCode.NO_ERROR || end.isConnectionLost) {
+      this.#isCutOff = true;
+      if (this.readsAfterError) this.resume();
       this.#waiting = NONE;
       this.ended(end);
     } else this.tell(() => this.ended(end));
@@ -134,7 +138,7 @@ export abstract class Stream {
   /** Sends a window update if less than half of the wanted window is left. */
   refillWindow(): void {
     const wanted = this.wantedWindow();
-    if (this.#credit >= wanted / 2 || this.isRemoteEnded) return;
+    if (this.#credit >= wanted / 2 || this.isRemoteEnded || this.#isOver) return;
     this.connection.acknowledge(this, wanted - this.#credit);
     this.#receiveWindow += wanted - this.#credit;
     this.#credit = wanted;
@@ -144,6 +148,8 @@ export abstract class Stream {
     return this.connection.receiveWindow;
   }
 
+  /** Whether the data that has arrived before an error is still read, even if the stream is paused. */
+  protected abstract get readsAfterError(): boolean;
   protected abstract dataRead(data: Buffer): void;
   /**
    * Tells the stream's receiver that the stream has ended, and drops the reference to that receiver. A stream that was deleted

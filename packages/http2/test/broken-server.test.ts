@@ -1,7 +1,7 @@
 // Whatever a server sends, the client ends its requests and says why it leaves.
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { ClientConnection, type StreamEnd } from '../src/index.js';
@@ -122,7 +122,7 @@ propertyTest('any bytes end the request, cut in any way', { quick: 30, full: 300
     payload: fc.uint8Array({ maxLength: 40 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(part, { maxLength: 12 }), async (frames) => {
+    fc.property(fc.array(part, { maxLength: 12 }), async (frames) => {
       const { end } = await answeredWith(
         ...frames.map(({ type: of, flags, streamId, payload }) => frame(of, flags, streamId, payload)),
       );

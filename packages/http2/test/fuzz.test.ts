@@ -1,6 +1,6 @@
 // Whatever comes, in whatever pieces: the server ends streams or the connection, and what it says is HTTP/2.
 // `npm run fuzz -- http2` goes on trying.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { FrameReader } from '../src/frame-reader.js';
@@ -70,47 +70,43 @@ function frameOf(
 
 it('a server survives any frames in any pieces', { tags: 'long', timeout: 3_600_000 }, async () => {
   await fc.assert(
-    fc.asyncProperty(
-      fc.array(step, { maxLength: 30 }),
-      fc.integer({ min: 1, max: 200 }),
-      async (steps, piece) => {
-        const socket = new MemorySocket();
-        let open = 0;
-        new ServerConnection(socket.asSocket, {
-          maxStreams: 3,
-          onStream: (stream) => {
-            open += 1;
-            stream.receiver = {
-              data: (chunk) => stream.write(chunk),
-              requestEnded: () => {
-                stream.respond({ ':status': '200' });
-                stream.write(Buffer.from('answer'));
-                stream.finish({ 'grpc-status': '0' });
-              },
-              closed: () => (open -= 1),
-            };
-          },
-        });
-        const encoder = new HeaderEncoder();
-        const sent = Buffer.concat([
-          PREFACE,
-          bytesOf({ type: 4, flags: 0, streamId: 0, payload: Buffer.alloc(0) }),
-          ...steps.map((of) => bytesOf(frameOf(encoder, of))),
-        ]);
-        await socket.bring(sent, piece);
-        await socket.hangUp();
+    fc.property(fc.array(step, { maxLength: 30 }), fc.integer({ min: 1, max: 200 }), async (steps, piece) => {
+      const socket = new MemorySocket();
+      let open = 0;
+      new ServerConnection(socket.asSocket, {
+        maxStreams: 3,
+        onStream: (stream) => {
+          open += 1;
+          stream.receiver = {
+            data: (chunk) => stream.write(chunk),
+            requestEnded: () => {
+              stream.respond({ ':status': '200' });
+              stream.write(Buffer.from('answer'));
+              stream.finish({ 'grpc-status': '0' });
+            },
+            closed: () => (open -= 1),
+          };
+        },
+      });
+      const encoder = new HeaderEncoder();
+      const sent = Buffer.concat([
+        PREFACE,
+        bytesOf({ type: 4, flags: 0, streamId: 0, payload: Buffer.alloc(0) }),
+        ...steps.map((of) => bytesOf(frameOf(encoder, of))),
+      ]);
+      await socket.bring(sent, piece);
+      await socket.hangUp();
 
-        expect(open).toBe(0);
-        const decoder = new HeaderDecoder();
-        const reader = new FrameReader((type, _flags, _id, payload) => {
-          expect(type).toBeLessThan(10);
-          if (type === 1) decoder.decode(payload);
-          // INTERNAL_ERROR: a mistake of ours.
-          if (type === 7) expect(payload.readUInt32BE(4)).not.toBe(2);
-        });
-        reader.add(Buffer.concat(socket.written));
-      },
-    ),
+      expect(open).toBe(0);
+      const decoder = new HeaderDecoder();
+      const reader = new FrameReader((type, _flags, _id, payload) => {
+        expect(type).toBeLessThan(10);
+        if (type === 1) decoder.decode(payload);
+        // INTERNAL_ERROR: a mistake of ours.
+        if (type === 7) expect(payload.readUInt32BE(4)).not.toBe(2);
+      });
+      reader.add(Buffer.concat(socket.written));
+    }),
     { numRuns: RUNS },
   );
 });
@@ -118,13 +114,13 @@ it('a server survives any frames in any pieces', { tags: 'long', timeout: 3_600_
 propertyTest(
   'header fields that were changed on their way end in an error, or in other fields',
   { quick: 100, full: RUNS, timeout: 3_600_000 },
-  (numRuns) => {
+  async (numRuns) => {
     const encoder = new HeaderEncoder();
     const block = Buffer.concat([
       encoder.encode({ ...REQUEST, long: 'x'.repeat(200) }),
       encoder.encode(REQUEST),
     ]);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(block.length - 1), fc.nat(255), fc.nat(block.length), (position, byte, end) => {
         const changed = Buffer.from(block.subarray(0, end));
         if (position < end) changed[position] = byte;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { HeaderDecoder } from '../src/hpack/header-decoder.js';
@@ -14,10 +14,10 @@ describe('compressed header fields', () => {
   propertyTest(
     'are read as they were written, however often fields and sizes change',
     { quick: 10, full: 100 },
-    (numRuns) => {
+    async (numRuns) => {
       const fields = fc.dictionary(name, value, { noNullPrototype: true, maxKeys: 12 });
       const step = fc.record({ fields, tableBytes: fc.option(fc.nat(6_000), { nil: undefined }) });
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
           const encoder = new HeaderEncoder();
           const decoder = new HeaderDecoder();
@@ -90,8 +90,8 @@ describe('header fields that are broken', () => {
   propertyTest(
     'end with an error of the connection, whatever they are',
     { quick: 200, full: 2_000 },
-    (numRuns) => {
-      fc.assert(
+    async (numRuns) => {
+      await fc.assert(
         fc.property(fc.uint8Array({ maxLength: 200 }), (block) => {
           try {
             new HeaderDecoder().decode(Buffer.from(block));

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { createServer, type Http2Server, type ServerHttp2Stream, type ServerOptions } from 'node:http2';
 import { connect, type AddressInfo } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { ClientConnection, type HeaderFields, type StreamEnd } from '../src/index.js';
@@ -66,7 +66,7 @@ describe('requests', () => {
       });
       const sizes = fc.array(fc.oneof(fc.nat(100), fc.nat(200_000)), { minLength: 1, maxLength: 20 });
       await fc.assert(
-        fc.asyncProperty(sizes, async (of) => {
+        fc.property(sizes, async (of) => {
           const bodies = of.map((size, index) => Buffer.alloc(size, `${index}.`));
           const answers = await Promise.all(bodies.map((body) => send(body)));
           for (const [index, { headers, body, trailers, end }] of answers.entries()) {

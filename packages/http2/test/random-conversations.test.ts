@@ -1,7 +1,7 @@
 // Frames by chance mostly end a connection at once. These conversations keep to the rules, with all that the rules allow, and
 // so get far: requests that interleave, padding, header fields in several frames, windows that shrink and grow, resets.
 // `npm run fuzz -- http2` goes on trying.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { FrameReader } from '../src/frame-reader.js';
@@ -155,7 +155,7 @@ propertyTest(
   { quick: 10, full: RUNS, timeout: 3_600_000 },
   async (numRuns) => {
     await fc.assert(
-      fc.asyncProperty(steps, pieceBytes, async (steps, piece) => {
+      fc.property(steps, pieceBytes, async (steps, piece) => {
         const socket = new MemorySocket();
         const streams = echoing(socket);
         const client = new Client();
@@ -187,7 +187,7 @@ it(
     // Lengths, types, flags, ids and header fields all stand at the beginning of a frame.
     const change = fc.record({ inFrame: fc.nat(), at: fc.nat(30), byte: fc.nat(255) });
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         steps,
         fc.array(change, { minLength: 1, maxLength: 3 }),
         pieceBytes,

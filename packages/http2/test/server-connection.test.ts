@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { connect, type ClientHttp2Session, type OutgoingHttpHeaders } from 'node:http2';
 import { createServer, type AddressInfo, type Server } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { ServerConnection, type ServerStream } from '../src/index.js';
@@ -69,7 +69,7 @@ describe('a server', () => {
     await open(echo, { settings: { initialWindowSize: 3_000, headerTableSize: 200 } });
     const sizes = fc.array(fc.oneof(fc.nat(100), fc.nat(200_000)), { minLength: 1, maxLength: 20 });
     await fc.assert(
-      fc.asyncProperty(sizes, async (of) => {
+      fc.property(sizes, async (of) => {
         const bodies = of.map((size, index) => Buffer.alloc(size, `${index}.`));
         const answers = await Promise.all(
           bodies.map((body, index) =>

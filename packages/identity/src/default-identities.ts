@@ -29,3 +29,6 @@ const FIRST_STORED_KEY = 2 ** 51;
 export function isDefaultAuthorizationKey(authorizationKey: string): boolean {
   return Number(authorizationKey) < FIRST_STORED_KEY;
 }
+
+/** The pattern that new IDs must match unless a setting names another. */
+export const DEFAULT_ID_PATTERN = '^[a-zA-Z0-9_@.+-]+$';

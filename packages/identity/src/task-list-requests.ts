@@ -24,7 +24,8 @@ const START = [
   'idempotencyHash',
   'requestHash',
 ] as const;
-const ASSIGNMENT = ['userTaskKey', 'assignee'] as const;
+const CHANGE = ['userTaskKey', 'expected'] as const;
+const ASSIGNMENT = [...CHANGE, 'assignee'] as const;
 
 export const TASK_LIST_COMMANDS: {
   readonly [V in ValueType]?: { readonly [Intent in CommandIntentOf<V>]?: AllowedCommand<keyof ValueOf<V>> };
@@ -38,9 +39,9 @@ export const TASK_LIST_COMMANDS: {
   USER_TASK: {
     CLAIM: { fields: ASSIGNMENT, actions: ['claim', 'assign'] },
     ASSIGN: { fields: ASSIGNMENT, actions: ['assign'] },
-    UPDATE: { fields: ['userTaskKey', 'dueDate', 'followUpDate', 'priority'], actions: ['update'] },
+    UPDATE: { fields: [...CHANGE, 'dueDate', 'followUpDate', 'priority'], actions: ['update'] },
     COMPLETE: {
-      fields: ['userTaskKey', 'variables', 'keptValues', 'maskedVariables'],
+      fields: [...CHANGE, 'variables', 'keptValues', 'maskedVariables'],
       actions: ['complete'],
     },
   },

@@ -83,9 +83,7 @@ export function chainHash(header: Uint8Array, payload: Uint8Array): Uint8Array {
 /** Like `chainHash`, for a batch in one buffer. For a small batch this takes a third of the time. */
 export function chainHashOfWhole(batch: Uint8Array): Uint8Array {
   // The digest is taken as a string, because each digest buffer would need an allocation outside the heap.
-  // `crypto.hash` is faster than `createHash`, but Node 21 has it only from 21.7 on.
-  const digest =
-    crypto.hash?.('sha256', batch, 'binary') ?? createHash('sha256').update(batch).digest('binary');
+  const digest = crypto.hash('sha256', batch, 'binary');
   return Buffer.from(digest.slice(0, CHAIN_HASH_BYTES), 'binary');
 }
 

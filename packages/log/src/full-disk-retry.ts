@@ -3,6 +3,7 @@
  * on it continue unchanged once there is space again (ADR 22).
  */
 import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import { FULL_DISK_RETRY_MS } from './limits.js';
 import { isDiskFull } from './log-error.js';
 
@@ -40,17 +41,8 @@ export class FullDiskRetry {
         if (this.#listener === undefined || !isDiskFull(error)) throw error;
         if (!hasWaited) this.#listener.full(error);
       }
-      await this.#pause();
+      const disabled = new Promise<void>((resolve) => (this.#endPause = resolve));
+      await withTimeout(disabled, this.runtime, FULL_DISK_RETRY_MS);
     }
-  }
-
-  #pause(): Promise<void> {
-    return new Promise((resolve) => {
-      const timer = this.runtime.after(FULL_DISK_RETRY_MS, resolve);
-      this.#endPause = () => {
-        timer.cancel();
-        resolve();
-      };
-    });
   }
 }

@@ -19,5 +19,6 @@ export { SegmentLog, type SegmentLogSettings, type LogObserver } from './segment
 export { VolatileLog, type VolatileLogSettings } from './volatile-log.js';
 export { LocalLogReader } from './local-log-reader.js';
 export { decodeRecords, encodeRecords } from './record-batch.js';
+export { readLog } from './read-log.js';
 export { crc32 } from './checksum.js';
 export { createDirectory, moveDurably, syncDirectory } from './directories.js';

@@ -1,5 +1,5 @@
 /** The payload of a batch: its records, one after the other, in the binary form of the protocol. */
-import { BatchReader, BatchWriter, decodeRecord, encodeRecord, type AnyRecord } from '@grevy/protocol';
+import { BatchWriter, encodeRecord, type AnyRecord } from '@grevy/protocol';
 
 const writer = new BatchWriter();
 
@@ -10,13 +10,4 @@ export function encodeRecords(records: readonly AnyRecord[]): Uint8Array {
   return writer.bytes().slice();
 }
 
-/**
- * Decodes the records of a payload, in order.
- * @throws {DecodeError} if the bytes are not records, or are records of a newer version
- */
-export function decodeRecords(payload: Uint8Array): readonly AnyRecord[] {
-  const reader = new BatchReader(payload);
-  const records: AnyRecord[] = [];
-  while (!reader.atEnd) records.push(decodeRecord(reader));
-  return records;
-}
+export { decodeRecords } from '@grevy/protocol';

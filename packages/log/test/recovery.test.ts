@@ -1,6 +1,6 @@
 import { copyFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { CorruptLogError } from '../src/log-error.js';
@@ -108,7 +108,7 @@ describe('damage', () => {
       const firstBit = 64 * 8;
       const endBit = (closingEntry?.offset ?? 0) * 8;
       await fc.assert(
-        fc.asyncProperty(fc.integer({ min: firstBit, max: endBit - 1 }), async (bit) => {
+        fc.property(fc.integer({ min: firstBit, max: endBit - 1 }), async (bit) => {
           await log.write(FIRST_SEGMENT, withFlippedBit(image, bit));
           const damaged = batches.find(({ offset, byteLength }) => bit >> 3 < offset + byteLength);
 

@@ -48,3 +48,16 @@ export function memberOf(body: unknown, name: string): unknown {
     ? (Reflect.get(body, name) as unknown)
     : undefined;
 }
+
+export function problem(status: number, message: string): ManagementResponse {
+  return json({ message }, status);
+}
+
+/** Responds with a report that was collected from all brokers, and with status 503 if it has problems. */
+export function reportResponse(
+  report: { readonly problems: readonly string[] } | undefined,
+): ManagementResponse {
+  if (report === undefined) return NOT_STARTED;
+  const { problems } = report;
+  return problems.length === 0 ? json(report) : json({ message: problems.join(' '), ...report }, 503);
+}

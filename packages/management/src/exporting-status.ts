@@ -43,15 +43,32 @@ export interface ExporterStatus {
   readonly unresolvedRecords?: number;
   /** Why this exporter has stopped. It stays stopped until the partition is reopened, while the other exporters continue. */
   readonly failure?: string | undefined;
+  /**
+   * Set while the exporter is stopped because the log no longer has the records after this position. It continues when an
+   * operator accepts the gap.
+   */
+  readonly gapAfter?: number | undefined;
   /** Whether the exporter was given up because it was too far behind. The log then does not retain records for it. */
   readonly isGivenUp?: boolean;
+  /**
+   * Whether the log has stopped keeping records for the exporter while it was missing from the settings. That lasts until the
+   * exporter has made progress again.
+   */
+  readonly isReleased?: boolean;
   /** The exporter's lag, as a share of the most that the log may retain for it. At 1, the limit is reached. */
   readonly lagShare?: number;
 }
 
+/** An exporter that has a stored position, but is not in the settings. It does not affect the broker's health. */
+export type MissingExporter = Pick<
+  ExporterStatus,
+  'id' | 'storedPosition' | 'basePosition' | 'isGivenUp' | 'isReleased'
+>;
+
 export interface ExportingStatus {
   readonly phase: ExporterPhase;
   readonly exporters: readonly ExporterStatus[];
+  readonly missing?: readonly MissingExporter[];
   /**
    * The number of records that were offered to the exporters, by value type. `skipped` counts the records that were not offered,
    * because no exporter could want them.
@@ -66,12 +83,12 @@ export interface ExportingStatus {
 
 /**
  * Returns the position up to which every exporter's work is durable: -1 if one has no position, and infinity without exporters.
- * Exporters that were given up are ignored.
+ * Exporters that were given up or released are ignored.
  */
-export function lowestStoredPosition(exporters: readonly ExporterStatus[]): number {
+export function lowestStoredPosition(exporters: readonly MissingExporter[]): number {
   return exporters.reduce(
-    (lowest, { storedPosition, isGivenUp }) =>
-      isGivenUp === true ? lowest : Math.min(lowest, storedPosition),
+    (lowest, { storedPosition, isGivenUp, isReleased }) =>
+      isGivenUp === true || isReleased === true ? lowest : Math.min(lowest, storedPosition),
     Infinity,
   );
 }

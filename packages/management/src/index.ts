@@ -8,6 +8,8 @@ export {
 } from './endpoints/backups.js';
 export { banHere } from './endpoints/banning.js';
 export { CLUSTER_CHANGES_IDS, type ManagedScaling } from './endpoints/cluster.js';
+export { exportersHere, LOCAL_CONSENT_ID } from './endpoints/exporter-consent.js';
+export { exporterGapText, missingExporterText } from './exporter-texts.js';
 export type { GatewayState } from './endpoints/actuator-health.js';
 export type { HistoryControl, HistoryReport } from './endpoints/history.js';
 export { LOGGER_LEVELS, type LoggerLevel, type Loggers } from './endpoints/loggers.js';
@@ -20,13 +22,14 @@ export {
   exporterProblem,
   isHealthy,
   lowestStoredPosition,
+  type MissingExporter,
   type BlockedExport,
   type ExporterPhase,
   type ExporterStatus,
   type ExportingStatus,
 } from './exporting-status.js';
 export type { ClockChange, ManagedBroker, ManagedClock, ManagedPartition } from './managed-broker.js';
-export type { ExportingOperation, ManagedCluster } from './managed-cluster.js';
+export type { BrokerExporters, ExportingOperation, ManagedCluster } from './managed-cluster.js';
 export { managementEndpoints } from './management-endpoints.js';
 export { ManagementServer, type ManagementOptions } from './management-server.js';
 export * from './metrics/buckets.js';
@@ -34,7 +37,12 @@ export { CollectedMetrics } from './metrics/collected-metrics.js';
 export { CreatedSeries } from './metrics/created-series.js';
 export { type Tally, TalliedCounter } from './metrics/tallied-counter.js';
 export { TalliedHistogram } from './metrics/tallied-histogram.js';
-export type { PartitionOperation, RefusedRecordsOperation } from './partition-operation.js';
+export {
+  isConsent,
+  type ExporterConsent,
+  type ExporterOperation,
+  type PartitionOperation,
+} from './partition-operation.js';
 export type {
   CheckpointStatus,
   FlowControlStatus,

@@ -43,6 +43,8 @@ export interface ManagedBroker {
   /** One sentence for each part of the broker that has made no progress for a long time (see `ProgressMonitor.stalls`). */
   readonly stalls?: readonly string[];
   readonly partitions: readonly ManagedPartition[];
+  /** The IDs of the exporters in the broker's settings, whether they run on this broker at present or not. */
+  readonly exporterIds?: readonly string[];
   /** The clock that tests can adjust, or undefined if the time cannot be changed. */
   readonly adjustableClock: ManagedClock | undefined;
   readonly bus: { topology(): ClusterTopology | undefined };

@@ -6,6 +6,7 @@ import { backups, type Backups } from './endpoints/backups.js';
 import { banning } from './endpoints/banning.js';
 import { clock } from './endpoints/clock.js';
 import { clusterChanges, type ManagedScaling } from './endpoints/cluster.js';
+import { exporterConsents } from './endpoints/exporter-consent.js';
 import { exporting } from './endpoints/exporting.js';
 import { history, type HistoryControl } from './endpoints/history.js';
 import { jobStreams } from './endpoints/job-streams.js';
@@ -62,6 +63,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     ...(server.loggers === undefined ? [] : [loggers(server.loggers)]),
     partitions(broker),
     refusedRecords(() => server.refusedRecords?.()),
+    ...exporterConsents(broker, cluster, (id) => server.isEnabled(id)),
     exporting(broker, cluster),
     banning(broker, cluster),
     jobStreams(broker),

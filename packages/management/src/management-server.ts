@@ -3,6 +3,7 @@
  */
 import { createServer, type Server, type ServerResponse } from 'node:http';
 import { messageOf } from '@grevy/protocol/message-of';
+import { decodeText, UndecodableText } from '@grevy/protocol/text';
 import { BodyRejection, type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import {
   MAX_CONNECTIONS,
@@ -12,7 +13,7 @@ import {
   REQUEST_RECEIVE_TIMEOUT_MS,
 } from './limits.js';
 import { type ChangeLogger, logDenial, loggedChange } from './change-log.js';
-import { json, NOT_FOUND, type Endpoint, type ManagementResponse } from './endpoint.js';
+import { NOT_FOUND, type Endpoint, type ManagementResponse, problem } from './endpoint.js';
 import { isFromThisMachine, rejectionOfSite, type SiteGuardSettings } from './site-guard.js';
 import { rejectionOfToken } from './token-guard.js';
 
@@ -53,7 +54,7 @@ export class ManagementServer {
       await answer(options, incoming)
         .catch((error: unknown) => {
           const message = messageOf(error);
-          return json({ message }, error instanceof BodyError ? error.status : 500);
+          return problem(error instanceof BodyError ? error.status : 500, message);
         })
         .then((answered) => send(response, request.method, answered))
         .catch(() => response.destroy());
@@ -95,7 +96,7 @@ async function answer(options: ManagementOptions, incoming: IncomingRequest): Pr
   if (endpoint === undefined) return NOT_FOUND;
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? 'GET');
   if (!endpoint.methods.some((allowed) => allowed === method)) {
-    return json({ message: `${method} is not allowed here, only ${endpoint.methods.join(', ')}.` }, 405);
+    return problem(405, `${method} is not allowed here, only ${endpoint.methods.join(', ')}.`);
   }
   const below = pathname.slice(endpoint.path.length).split('/').filter(Boolean).map(decodeName);
   const body = method === 'GET' ? undefined : await jsonBody(incoming);
@@ -108,10 +109,7 @@ async function answer(options: ManagementOptions, incoming: IncomingRequest): Pr
 function endpointOf(endpoints: readonly Endpoint[], pathname: string): Endpoint | undefined {
   return endpoints
     .filter(({ path }) => pathname === path || pathname.startsWith(`${path}/`))
-    .reduce<Endpoint | undefined>(
-      (best, next) => (best === undefined || next.path.length > best.path.length ? next : best),
-      undefined,
-    );
+    .sort((one, other) => other.path.length - one.path.length)[0];
 }
 
 function decodeName(name: string): string {
@@ -132,11 +130,12 @@ async function jsonBody(incoming: IncomingRequest): Promise<unknown> {
           `All bodies together may have ${MAX_HELD_BODY_BYTES} bytes (MAX_HELD_BODY_BYTES).`,
         );
   });
-  const text = bytes.toString('utf8');
-  if (text.trim() === '') return undefined;
   try {
-    return JSON.parse(text) as unknown;
-  } catch {
+    const text = decodeText(bytes, 'utf-8');
+    return text.trim() === '' ? undefined : (JSON.parse(text) as unknown);
+  } catch (error) {
+    if (error instanceof UndecodableText)
+      throw new BodyError(400, `The body cannot be read: ${error.message}.`);
     throw new BodyError(400, 'The body is not valid JSON.');
   }
 }

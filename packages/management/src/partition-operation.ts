@@ -4,7 +4,7 @@
  */
 import type { Key } from '@grevy/protocol';
 
-export type RefusedRecordsOperation =
+type RefusedRecordsOperation =
   /**
    * Retries exporting these lines from a file of refused records. Records that are refused again are written to this broker's own
    * file.
@@ -12,6 +12,18 @@ export type RefusedRecordsOperation =
   | { readonly kind: 'retry-refused-records'; readonly exporterId: string; readonly lines: readonly string[] }
   /** Resets the count of the records that the export target has refused, after the operator has discarded them. */
   | { readonly kind: 'forget-refused-records'; readonly exporterId: string };
+
+/** An operator's consent to a loss of records. A partition ignores it unless the exporter is missing, or has stopped at a gap. */
+export type ExporterConsent =
+  | { readonly kind: 'remove-exporter'; readonly exporterId: string }
+  | { readonly kind: 'accept-exporter-gap'; readonly exporterId: string };
+
+/** The operations that concern a single exporter. */
+export type ExporterOperation = RefusedRecordsOperation | ExporterConsent;
+
+export function isConsent({ kind }: ExporterOperation): boolean {
+  return kind === 'remove-exporter' || kind === 'accept-exporter-gap';
+}
 
 export type PartitionOperation =
   /** Pauses processing. Commands are still written to the log. Like a pause of exporting, this pause survives a restart. */
@@ -21,7 +33,7 @@ export type PartitionOperation =
   /** Continues exporting, but does not advance the stored positions, so that the log is not compacted. */
   | { readonly kind: 'soft-pause-exporting' }
   | { readonly kind: 'resume-exporting' }
-  | RefusedRecordsOperation
+  | ExporterOperation
   /** Closes the exporters that run on each replica, and forgets their positions. The log is not compacted meanwhile. */
   | { readonly kind: 'suspend-replica-exporters' }
   /** Reopens the exporters that run on each replica, even if they have stopped by themselves. */

@@ -61,6 +61,8 @@ export interface PartitionStatus {
   readonly isThreadHung?: boolean;
   /** Whether the leader has appended records, but its log has not confirmed any for a while. */
   readonly isCommitOverdue?: boolean;
+  /** Whether a checkpoint has been waiting for one write for a long time. */
+  readonly isCheckpointOverdue?: boolean;
   /** False while an exporter is blocked or has failed. */
   readonly exportersHealthy: boolean;
   readonly exporting: ExportingStatus;

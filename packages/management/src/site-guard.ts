@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { hostNameOf, isFromOtherOrigin, isOwnHostName, isPrivateName } from '@grevy/runtime';
-import { json, type Endpoint, type ManagementResponse } from './endpoint.js';
+import { type Endpoint, type ManagementResponse, problem } from './endpoint.js';
 
 export interface SiteGuardSettings {
   /** The host names under which the port may be reached, besides localhost and IP addresses. */
@@ -24,10 +24,10 @@ export function rejectionOfSite(
     const message =
       `The management port does not accept this request for the host name '${headers.host ?? ''}'. ` +
       'Use localhost or an address, or add the name to the setting grevy.rest.hostNames.';
-    return json({ message }, 403);
+    return problem(403, message);
   }
   if (method !== 'GET' && method !== 'HEAD' && isFromOtherOrigin(headers)) {
-    return json({ message: 'A page of another origin may not change anything here.' }, 403);
+    return problem(403, 'A page of another origin may not change anything here.');
   }
   return undefined;
 }

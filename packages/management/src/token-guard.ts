@@ -1,7 +1,7 @@
 /** Requires the management token for every request, except those of probes and scrapers (ADR 156). */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
-import { type Endpoint, json, type ManagementResponse } from './endpoint.js';
+import { type Endpoint, type ManagementResponse, problem } from './endpoint.js';
 
 const BEARER = /^bearer +(\S+)$/i;
 
@@ -17,7 +17,7 @@ export function rejectionOfToken(
   const message =
     `The management token is ${given === undefined ? 'missing' : 'wrong'}. ` +
     "Send it in the header 'Authorization: Bearer TOKEN', or set GREVY_MANAGEMENT_TOKEN for the command line.";
-  return json({ message }, 401);
+  return problem(401, message);
 }
 
 /** Hashes a token. Digests have equal lengths, so the time of their comparison does not reveal the token's length. */

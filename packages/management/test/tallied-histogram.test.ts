@@ -1,4 +1,4 @@
-import { AggregatorRegistry, Histogram, Registry } from 'prom-client';
+import { Histogram, Registry } from '@prometheus-io/client';
 import { describe, expect, it } from 'vitest';
 import { TalliedHistogram } from '../src/metrics/tallied-histogram.js';
 
@@ -33,7 +33,7 @@ describe('a tallied histogram', () => {
     expect(await own.metrics()).toBe(await library.metrics());
     const summedUp = async (registry: Registry) => {
       const metrics = await registry.getMetricsAsJSON();
-      return AggregatorRegistry.aggregate([metrics, metrics]).metrics();
+      return Registry.aggregate([metrics, metrics]).metrics();
     };
     expect(await summedUp(own)).toBe(await summedUp(library));
   });

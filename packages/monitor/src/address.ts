@@ -26,8 +26,17 @@ const address = new SharedValue(current());
 addEventListener('popstate', () => (address.value = current()));
 
 function current(): Address {
-  const path = location.pathname.slice(OWN_ROOT.length).split('/').filter(Boolean).map(decodeURIComponent);
+  const path = location.pathname.slice(OWN_ROOT.length).split('/').filter(Boolean).map(decoded);
   return { path, query: new URLSearchParams(location.search) };
+}
+
+/** A segment with a broken escape stays as it is, so that the page can say that nothing has this name. */
+function decoded(segment: string): string {
+  try {
+    return decodeURIComponent(segment);
+  } catch {
+    return segment;
+  }
 }
 
 export function useAddress(): Address {
@@ -55,13 +64,13 @@ export function redirect(to: string): void {
 }
 
 /** Changes parameters of the URL's query string. An empty value removes its parameter. */
-export function setQuery(changes: Readonly<Record<string, string>>): void {
+export function setQuery(changes: Readonly<Record<string, string>>, navigate = go): void {
   const query = new URLSearchParams(location.search);
   for (const [name, value] of Object.entries(changes)) {
     if (value === '') query.delete(name);
     else query.set(name, value);
   }
-  go(withQuery(location.pathname, query));
+  navigate(withQuery(location.pathname, query));
 }
 
 /** Handles clicks on internal links by client-side navigation, so that the browser does not reload the page. */
@@ -107,8 +116,10 @@ export const toPerformance = (process: string, version?: number, tenant = DEFAUL
     version: version?.toString(),
     tenant: tenant === DEFAULT_TENANT ? '' : tenant,
   });
-export const toInstance = (key: string, query: { element?: string; do?: string; play?: string } = {}) =>
-  to(`/processes/${encodeURIComponent(key)}`, query);
+export const toInstance = (
+  key: string,
+  query: { element?: string; do?: string; incident?: string | undefined; play?: string } = {},
+) => to(`/processes/${encodeURIComponent(key)}`, query);
 export const toDecisions = () => to('/decisions');
 export const toDecisionDefinition = (id: string, tenant = DEFAULT_TENANT) =>
   to('/decisions', { name: id, tenant: tenant === DEFAULT_TENANT ? '' : tenant });

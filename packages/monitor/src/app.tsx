@@ -28,8 +28,10 @@ import { deniedText } from './sign-in/denial.js';
 import { NEEDS } from './sign-in/needs.js';
 import { HasPlay, OfferedActions } from './sign-in/offer.js';
 import { CurrentUser, type Needs } from './sign-in/permissions.js';
-import { NoAccess, SignIn } from './sign-in/sign-in.js';
+import { Gate, NoAccess, SignIn } from './sign-in/sign-in.js';
 import { useSignedOut } from './sign-in/signed-in.js';
+import { lacksTenant } from './sign-in/tenants.js';
+import { texts } from './texts/texts.js';
 
 export function App() {
   const { path, query } = useAddress();
@@ -58,7 +60,11 @@ export function App() {
             <TopBar screen={screenOf(screen)} health={health} />
             <Banner health={health} />
             <div class="work">
-              {denied === undefined ? (
+              {lacksTenant(user) && screenOf(screen) !== SCREENS.cluster ? (
+                <Gate title={texts.noTenant.title}>
+                  <p>{texts.noTenant.effect}</p>
+                </Gate>
+              ) : denied === undefined ? (
                 <Screen screen={screen} id={key} query={query} />
               ) : (
                 <main class="gate">

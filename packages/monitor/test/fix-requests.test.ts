@@ -4,7 +4,7 @@ import { editCommandOf, retryCommandOf, stepsOf } from '../src/repair/fix-reques
 
 const OF_JOB = { incidentKey: '1', jobKey: '2' };
 const OF_MAPPING = { incidentKey: '3', jobKey: null };
-const RETRY = { incidents: [OF_JOB], edits: [], refresh: [], refreshCopies: false, force: false, retries: 3 };
+const RETRY = { incidents: [OF_JOB], edits: [], refresh: [], refreshCopies: true, force: false, retries: 3 };
 const EDITS = { edits: [{ path: 'iban' }] };
 
 it('gives each job its retries before its incident is resolved', () => {
@@ -16,15 +16,15 @@ it('gives each job its retries before its incident is resolved', () => {
 });
 
 it.each([
-  [EDITS, EDITS],
+  [EDITS, { ...EDITS, refreshCopies: true }],
   [{ refresh: ['to'] }, { refresh: ['to'] }],
   [
-    { ...EDITS, force: true, refreshCopies: true },
-    { ...EDITS, force: true, refreshCopies: true },
+    { ...EDITS, force: true, refreshCopies: false },
+    { ...EDITS, force: true, refreshCopies: false },
   ],
   [
     { ...EDITS, incidents: [OF_JOB, OF_MAPPING] },
-    { ...EDITS, otherIncidentKeys: ['3'] },
+    { ...EDITS, refreshCopies: true, otherIncidentKeys: ['3'] },
   ],
 ])('begins with one correction that has only what was chosen (%#)', (chosen, body) => {
   expect(stepsOf({ ...RETRY, ...chosen })[0]).toEqual({
@@ -51,5 +51,16 @@ it.each([
 });
 
 it('shows no command for no edits', () => {
-  expect(editCommandOf([], true)).toBeUndefined();
+  expect(editCommandOf([], '9', true)).toBeUndefined();
+});
+
+const ITEM_FIELD = { ...removal('7'), path: 'item.iban' };
+
+it.each([
+  [[ITEM_FIELD], true, 'grevy set-variables 7 --unset item.iban'],
+  [[removal('7')], true, 'grevy set-variables 7 --local --unset iban'],
+  [[removal('9')], false, 'grevy set-variables 9 --unset iban --no-refresh-copies'],
+  [[ITEM_FIELD, removal('7')], true, undefined],
+])('shows --local only where the command needs it (%#)', (edits, refreshCopies, command) => {
+  expect(editCommandOf(edits, '9', refreshCopies)).toBe(command);
 });

@@ -38,7 +38,7 @@ async function open(components: object[], values = {}, { draft, ...content } = {
   const schema = JSON.stringify({ components });
   const viewer = new FormViewer(container, { schema, variables: variablesOf(values), ...content });
   const form = Form.latest;
-  const names = ['onEdit', 'onChange', 'onSubmit', 'onInvalidExpression', 'onFailure'];
+  const names = ['onEdit', 'onChange', 'onSubmit', 'onOutdatedDraft', 'onInvalidExpression', 'onFailure'];
   const listeners = Object.fromEntries(names.map((name) => [name, vi.fn()]));
   await viewer.open(draft, listeners);
   return {
@@ -105,7 +105,7 @@ it.each([false, true])(
     for (const call of [marked.blur, marked.scrollIntoView]) expect(call).toHaveBeenCalledOnce();
     enter('a', invalidEntry(['x'], 'No number.'));
     expect(form.field('a').value).toEqual(invalidEntry(['x'], 'No number.'));
-    form.listeners.reset();
+    form.reset();
     expect(form.field('a')).toMatchObject({ value: null, errors: [] });
     expect(draft().data).toEqual({});
   },
@@ -142,7 +142,7 @@ describe('the rows of a list', () => {
     const values = { free: rows, fixed: [{ m: 'a' }, { m: 'b' }] };
     const { enter, changeRows, draft } = await open(lists, values);
     changeRows('remove', 'free', 0);
-    expect(Object.keys(draft().data)).toEqual(['free']);
+    expect(Object.values(draft().data).flatMap(Object.keys)).toEqual(['free']);
     changeRows('add', 'free');
     enter('n', 'new', 2);
     enter('m', 'c', 2);
@@ -151,6 +151,28 @@ describe('the rows of a list', () => {
       free: [rows[1], { n: 'new' }],
       fixed: [{ m: 'a' }, { m: 'c' }],
     });
+  });
+
+  it.each([
+    ['the same rows', { free: rows, other: 1 }, [rows[0], { id: 2, n: 'new' }], 0],
+    ['reversed rows', { free: rows.toReversed() }, rows.toReversed(), 1],
+    ['fewer rows', { free: [rows[1]] }, [rows[1]], 1],
+    ['no list', {}, [], 1],
+  ])('get the entries of a draft only if they are unchanged: %s', async (_, values, free, warnings) => {
+    const fields = [field('note'), list('free', { defaultRepetitions: 0 })];
+    const { enter, draft } = await open(fields, { free: rows });
+    enter('note', 'hi');
+    enter('n', 'new', 2);
+    const { viewer, onOutdatedDraft } = await open(fields, values, { draft: draft() });
+    expect(viewer.pendingVariables()).toEqual({ note: 'hi', free });
+    expect(onOutdatedDraft).toHaveBeenCalledTimes(warnings);
+  });
+
+  it('get no entries from a draft of 1.7.0, which does not say which rows it was made for', async () => {
+    const draft = { data: { note: 'hi', free: [{ __row: 1, n: 'new' }] }, fileNames: [] };
+    const { viewer, onOutdatedDraft } = await open([field('note'), list('free')], { free: rows }, { draft });
+    expect(viewer.pendingVariables()).toEqual({ note: 'hi', free: rows });
+    expect(onOutdatedDraft).toHaveBeenCalledOnce();
   });
 
   it('cannot be changed in a read-only list or form', async () => {
@@ -232,7 +254,7 @@ describe('a chosen file', () => {
     const { enter, submit, form, files, viewer } = await chosen();
     enter('a', invalidEntry(['x'], 'No number.'));
     expect([await submit(), requests]).toEqual([texts.form.invalid, []]);
-    form.listeners.reset();
+    form.reset();
     expect(files().map(({ name }) => name)).toEqual(['old']);
     form.fileRegistry.setFiles('none', []);
     enter('files', 'none');
@@ -241,7 +263,8 @@ describe('a chosen file', () => {
 
   it.each([
     [() => rejected(413), texts.form.notUploaded('new', texts.problems.tooLarge)],
-    [() => rejected(403), texts.form.notUploaded('new', 'No.')],
+    [() => rejected(403), texts.form.notUploaded('new', texts.problems.forbidden)],
+    [() => rejected(400), texts.form.notUploaded('new', 'No.')],
     [() => Promise.reject(new TypeError()), 'The server does not respond.'],
   ])('stops the submission if its upload fails (%#)', async (respond, message) => {
     serve(respond);

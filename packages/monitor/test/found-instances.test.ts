@@ -99,12 +99,6 @@ it.each([
   expect(shown()).toEqual({ keys: [...recent, '2'], exact: recent.length + 1, isWiderPending: false });
 });
 
-it('searches all tags at once on a gateway of 1.6, which knows no depth', async () => {
-  serve((path) => (path.includes('?searchDepth=') ? rejected(400) : listOf(['1'])));
-  const { shown } = await searchFor('tag:urgent');
-  expect(shown()).toEqual({ keys: ['1'], exact: 1, isWiderPending: false });
-});
-
 it('needs no further round if the first one has searched all instances that there are', async () => {
   const caseSearch = { processInstanceKeys: ['1'], isComplete: false };
   const requests = serve(() => listOf(['1'], { caseSearch, valueSearch: { searchedInstances: 999 } }));

@@ -1,13 +1,10 @@
-// Two dependencies of form-js send telemetry when they are installed. `npm ci` runs only the scripts that the lock file marks.
+// Packages of IBM's design system, which form-js may depend on, send telemetry when they are installed.
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 const { packages } = JSON.parse(readFileSync(new URL('../../../package-lock.json', import.meta.url), 'utf8'));
 
-it.each(['@carbon/grid', '@carbon/layout'])(
-  'package-lock.json omits hasInstallScript of %s (ADR 139)',
-  (name) => {
-    expect(packages[`node_modules/${name}`]).toHaveProperty('version');
-    expect(packages[`node_modules/${name}`]).not.toHaveProperty('hasInstallScript');
-  },
-);
+it('package-lock.json has no package that sends the telemetry of IBM (ADR 139)', () => {
+  expect(packages).toHaveProperty(['node_modules/@bpmn-io/form-js-viewer']);
+  expect(Object.keys(packages).filter((path) => /@carbon\/|@ibm\/telemetry/.test(path))).toEqual([]);
+});

@@ -191,9 +191,10 @@ it.each([
   [1, 20],
 ])('with %i instances in each of 21 versions counts the elements of %i', async (running, summed) => {
   const items = Array(21).fill({ processDefinitionKey: '1', activeInstancesWithIncidentCount: running });
-  const requests = serve(() => ({ items }));
+  const requests = serve((path) => ({ items: path === '/process-instances/search' ? [] : items }));
   await countsOf(items);
-  expect(requests).toHaveLength(1 + summed);
+  const searchesForSuspended = 1 - running;
+  expect(requests).toHaveLength(1 + searchesForSuspended + summed);
 });
 
 it('shows the versions of one tenant, and prefers the default one', () => {
@@ -246,6 +247,7 @@ describe('the search line', () => {
     processDefinitionVersion: 2,
     errorType: 'JOB_NO_RETRIES',
     activeIncidents: 1,
+    cause: 'Timeout',
     causeId: 'c1',
   };
   const index = {

@@ -1,4 +1,5 @@
 // The idempotency keys of the pages' starts, and what the pages advise after a lost response.
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { rejected, renderHook, serve } from './mock-page.js';
 import { expect, it } from 'vitest';
 import { formatRejection } from '../src/format/rejections.js';
@@ -7,7 +8,7 @@ import { startInstance } from '../src/server/start-attempts.js';
 import { usePendingKey } from '../src/tasklist/drafts.js';
 import { texts } from '../src/texts/texts.js';
 
-const { unconfirmed, mayHaveStarted, startedEarlier } = texts.start;
+const { unconfirmed, startedEarlier } = texts.start;
 const RESPONSES = {
   started: () => ({ processInstanceKey: '7' }),
   lost: () => Promise.reject(new TypeError()),
@@ -16,21 +17,16 @@ const RESPONSES = {
   proxyTimeout: () => new Response('upstream request timeout', { status: 504 }),
   busy: () => rejected(503),
   invalid: () => rejected(400),
-  changed: () => rejected(400, "but the key has started process instance '7' with another request."),
-  upgrading: () => rejected(409, 'An Idempotency-Key cannot be used while a broker runs an older version.'),
+  changed: () => rejected(400, errorMessageOf('IDEMPOTENCY_KEY_REUSED', '7')),
 };
 
-// In the second column, equal digits stand for equal keys, and a dash for none.
+// In the second column, equal digits stand for equal keys.
 it.each([
   ['started started', '01', ['7', '7']],
   ['lost aborted proxy started started', '00004', [unconfirmed, unconfirmed, unconfirmed, '7', '7']],
   ['busy started', '00', ['No.', '7']],
   ['invalid lost invalid started', '0111', ['No.', unconfirmed, 'No.', '7']],
   ['lost changed started', '002', [unconfirmed, startedEarlier('7'), '7']],
-  ['upgrading started', '0-', ['7']],
-  ['upgrading invalid', '0-', ['No.']],
-  ['upgrading lost', '0-', [mayHaveStarted]],
-  ['lost upgrading upgrading started', '002-', [unconfirmed, mayHaveStarted, '7']],
 ])('given the responses %s, the keys are %s', async (script, pattern, outcomes) => {
   const responses = script.split(' ');
   const requests = serve(() => RESPONSES[responses.shift()]());
@@ -38,7 +34,7 @@ it.each([
   for (const outcome of outcomes)
     expect(await startInstance({}, pending).catch(({ message }) => message)).toBe(outcome);
   const keys = requests.map(({ headers }) => headers['idempotency-key']);
-  expect(keys.map((key) => (key === undefined ? '-' : keys.indexOf(key))).join('')).toBe(pattern);
+  expect(keys.map((key) => keys.indexOf(key)).join('')).toBe(pattern);
 });
 
 it('keeps the key of an unconfirmed start across a reload, for its person and form', async () => {

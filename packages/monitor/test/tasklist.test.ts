@@ -178,7 +178,7 @@ describe('completing a task', () => {
   });
 
   it.each([
-    ['assignment', () => Promise.reject(new TypeError()), false, problems.unreachable],
+    ['assignment', () => Promise.reject(new TypeError()), false, problems.lostResponse],
     ['assignment', () => rejected(503), false, problems.unreachable],
     ['completion', () => rejected(403), false, problems.forbidden],
     ['completion', () => rejected(503), true, undefined],
@@ -192,7 +192,9 @@ describe('completing a task', () => {
   );
 
   it('claims at the first edit, and again after somebody else has given it back', async () => {
-    const requests = serve(() => rejected(409, 'has already been assigned'));
+    const requests = serve(() =>
+      rejected(409, "Expected to claim user task with key '1', but it has already been assigned"),
+    );
     const hook = await renderHook((assignee) => useCompletion({ ...TASK, assignee }, 'ana', true), null);
     hook.current.onEdit();
     await pass();
@@ -227,7 +229,11 @@ describe('completing a task', () => {
   });
 
   it('stops if somebody else has claimed it', async () => {
-    serve((path) => (path.endsWith('assignment') ? rejected(409, 'has already been assigned') : {}));
+    serve((path) =>
+      path.endsWith('assignment')
+        ? rejected(409, "Expected to claim user task with key '1', but it has already been assigned")
+        : {},
+    );
     expect(await submitted({ edits: 1 })).toMatchObject({
       completions: 0,
       isPending: false,
@@ -247,12 +253,23 @@ describe('completing a task', () => {
   });
 });
 
+const COMPLETION =
+  "Command 'COMPLETE' rejected with code 'INVALID_STATE': Completion of the User Task with key '1'";
+
 it.each([
-  [409, "was denied by Task Listener. Reason to deny: 'Too late'", problems.denied('Too late')],
-  [409, 'was denied by Task Listener', problems.denied('')],
+  [409, `${COMPLETION} was denied by Task Listener. Reason to deny: 'Too late'`, problems.denied('Too late')],
+  [409, `${COMPLETION} was denied by Task Listener. Reason to deny: ''`, problems.denied('')],
+  [409, `${COMPLETION} did not take effect, because the task was canceled`, problems.ended],
   [400, 'Expected the variables to match the form, but a is empty', problems.formMismatch('a is empty', [])],
-  [409, 'but it is in state COMPLETING', problems.busy],
-  [404, 'no such user task', problems.ended],
+  [409, "Expected to claim user task with key '1', but it has already been assigned", problems.taken],
+  [409, "Expected to assign user task with key '1', but it is in state 'COMPLETING'", problems.busy],
+  [404, "Expected to assign user task with key '1', but no such user task was found", problems.ended],
+  [404, "No form has the ID 'user task'.", "No form has the ID 'user task'."],
+  [
+    409,
+    "Expected process instance with key '7' to be active, but it is suspended. Resume it first",
+    problems.suspended,
+  ],
   [403, 'user task', problems.forbidden],
   [404, 'No form.', 'No form.'],
   [409, 'Other.', 'Other.'],

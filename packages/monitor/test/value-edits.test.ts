@@ -83,13 +83,13 @@ it.each([
 it('shows the command that makes the same edits', () => {
   const edits = [editOf(entryOf('"1"', { text: '2', type: 'NUMBER' }))];
   const flags = `--set a:=2 --expect 'a="1"'`;
-  expect(editCommandOf(edits, true)).toBe(`grevy set-variables 1 --local ${flags} --refresh-copies`);
+  expect(editCommandOf(edits, '1', true)).toBe(`grevy set-variables 1 ${flags}`);
   const incidents = [{ incidentKey: '9', errorType: 'JOB_NO_RETRIES' }];
-  const repair = { incidents, edits, refresh: [], force: true, retries: 2 };
+  const repair = { incidents, edits, refresh: [], refreshCopies: true, force: true, retries: 2 };
   expect(retryCommandOf(repair, '1', 'pay')).toBe(
     `grevy retry --retries 2 9 ${flags} --variable-scope 1 --force`,
   );
-  expect(editCommandOf([...edits, { ...edits[0], scopeKey: '2' }], false)).toBeUndefined();
+  expect(editCommandOf([...edits, { ...edits[0], scopeKey: '2' }], '1', false)).toBeUndefined();
 });
 
 it.each([

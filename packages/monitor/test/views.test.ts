@@ -101,8 +101,8 @@ it('formats JSON and the results of decisions', () => {
   const value = { a: [1, {}, [], 'x,"}'], b: { c: null } };
   const results = ['null', '"a"', '[1]', '{"a":"x","b":[2]}'];
   expect(prettyJson(JSON.stringify(value))).toBe(JSON.stringify(value, undefined, 2));
-  expect(results.map(resultText)).toEqual(['No rule matched', 'a', '[1]', 'a: x, b: [2]']);
-  expect(results.map(valuesText)).toEqual(['No rule matched', 'a', '[1]', 'x, [2]']);
+  expect(results.map(resultText)).toEqual(['null', 'a', '[1]', 'a: x, b: [2]']);
+  expect(results.map(valuesText)).toEqual(['null', 'a', '[1]', 'x, [2]']);
 });
 
 it('shows every digit of the numbers in the result of a decision', () => {

@@ -44,7 +44,7 @@ it.each([
 });
 
 it.each([
-  [503, 'The server is on hold.', 'The server is on hold.'],
+  [503, 'The server is on hold for an import.', 'The server is on hold for an import.'],
   [503, 'No.', 'The server is busy. Try again in a moment.'],
   [429, 'No.', 'The server is busy. Try again in a moment.'],
   [403, 'No.', 'You are not allowed to do this. No.'],

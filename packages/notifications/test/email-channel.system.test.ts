@@ -78,7 +78,7 @@ test('the greeting has a domain, or the configured name', async () => {
 test('a server that garbles its greeting and hangs up fails the attempt, instead of blocking all mail', async () => {
   const server = await scriptedServer();
 
-  for (const greeting of ['220 mock\r\n mock\r\n', ...garbled('220 mock\r\n', 8)]) {
+  for (const greeting of ['220 mock\r\n mock\r\n', ...(await garbled('220 mock\r\n', 8))]) {
     server.replies = [greeting];
     await expect(send(server)).rejects.toThrow('has failed');
   }

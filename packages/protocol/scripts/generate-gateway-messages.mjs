@@ -1,6 +1,6 @@
-// Writes src/gateway-messages: the messages and calls of gateway.proto as TypeScript types, as each side sees them, and
+// Writes src/gateway-messages: the messages and calls of gateway.proto as TypeScript types, as a client sees them, and
 // the whole contract as an object, so that no program has to find and parse the file. Run it after a change of
-// gateway.proto; a test fails while a file is stale. `--print client`, `server` or `contract` prints one of them.
+// gateway.proto; a test fails while a file is stale. `--print client` or `contract` prints one of them.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import prettier from 'prettier';
@@ -38,72 +38,45 @@ const requests = new Set();
 
 const SCALARS = { string: 'string', bool: 'boolean', bytes: 'Uint8Array', int32: 'number' };
 const isInt64 = ({ type }) => type === 'int64' || type === 'uint64';
-const isMessage = ({ resolvedType }) => resolvedType instanceof protobuf.Type;
 /** Of alternatives, only the one that was sent is there. */
 const isAlternative = ({ partOf }) => partOf !== null && partOf !== undefined;
 const isAddedSinceRelease = ({ comment }) => comment?.startsWith('Since 8.') === true;
 
-const client = {
-  target: pathOf('../src/gateway-messages/client-messages.ts'),
-  about: [
-    'The messages and calls of the gateway as a client sees them.',
-    'Every field of a request is optional, while a response has all its fields. 64-bit integers arrive as decimal text.',
+/** The properties that the client adds to a response from the trailers of its call. */
+const TRAILER_LINES = {
+  TopologyResponse: [
+    "/** The gateway's Grevy release. Grevy 1.1 and later send it in a gRPC trailer. The property is not enumerable. */",
+    'readonly grevyVersion?: string | undefined;',
+    '/** An ID of the server that can change at a restart. Grevy 1.5 and later send it over gRPC. It is not enumerable. */',
+    'readonly installationId?: string | undefined;',
+    '/** Whether the server masks variables. Grevy 1.6 and later send this over gRPC. It is not enumerable. */',
+    'readonly hasMasks?: boolean | undefined;',
+    '/** The IDs of the brokers that are down, if any, which `brokers` omits. Grevy 1.7 and later send them over gRPC. */',
+    'readonly downBrokerIds?: readonly number[];',
+    '/** Set if the server is a copy that was restored from a backup. Grevy 1.5 and later send this over gRPC. */',
+    'readonly isCopy?: true;',
   ],
-  int64: 'Int64Input',
-  enumLines: ({ name, values }) => [
-    `export type ${name} = ${Object.keys(values)
-      .map((value) => `'${value}'`)
-      .join(' | ')};`,
-  ],
-  int64Type: (isRequest) => (isRequest ? 'Int64Input' : 'string'),
-  isOptional: (field, isRequest) => isRequest || isAlternative(field) || isAddedSinceRelease(field),
-  isNullable: () => false,
-  trailerLines: {
-    TopologyResponse: [
-      "/** The gateway's Grevy release. Grevy 1.1 and later send it in a gRPC trailer. The property is not enumerable. */",
-      'readonly grevyVersion?: string | undefined;',
-      '/** An ID of the server that can change at a restart. Grevy 1.5 and later send it over gRPC. It is not enumerable. */',
-      'readonly installationId?: string | undefined;',
-      '/** Whether the server masks variables. Grevy 1.6 and later send this over gRPC. It is not enumerable. */',
-      'readonly hasMasks?: boolean | undefined;',
-      '/** The IDs of the brokers that are down, if any, which `brokers` omits. Grevy 1.7 and later send them over gRPC. */',
-      'readonly downBrokerIds?: readonly number[];',
-      '/** Set if the server is a copy that was restored from a backup. Grevy 1.5 and later send this over gRPC. */',
-      'readonly isCopy?: true;',
-    ],
-  },
 };
 
-const server = {
-  target: pathOf('../src/gateway-messages/server-messages.ts'),
-  about: [
-    'The messages and calls of the gateway as the server sees them.',
-    'A request has every field (proto3 defaults are filled in); 64-bit integers are exact.',
-  ],
-  int64: 'Int64',
-  enumLines: ({ name, values }) => [
-    `export const ${name} = {`,
-    ...Object.entries(values).map(([value, number]) => `  ${value}: ${number},`),
-    '} as const;',
-    `export type ${name} = (typeof ${name})[keyof typeof ${name}];`,
-  ],
-  int64Type: (isRequest) => (isRequest ? 'Int64' : 'Int64 | number'),
-  isOptional: isAlternative,
-  isNullable: (field) => isMessage(field) && !field.repeated && !isAlternative(field),
-};
-
-function fieldLines(view, field, isRequest) {
-  const type = isInt64(field) ? view.int64Type(isRequest) : (SCALARS[field.type] ?? field.resolvedType.name);
-  const value = field.repeated ? `readonly ${type}[]` : view.isNullable(field) ? `${type} | null` : type;
-  const comment = field.comment === null ? [] : [`  /** ${field.comment.replaceAll('\n', ' ')} */`];
-  return [...comment, `  readonly ${field.name}${view.isOptional(field, isRequest) ? '?' : ''}: ${value};`];
+function enumLines({ name, values }) {
+  const names = Object.keys(values).map((value) => `'${value}'`);
+  return [`export type ${name} = ${names.join(' | ')};`, ''];
 }
 
-function messageLines(view, type) {
+function fieldLines(field, isRequest) {
+  const int64 = isRequest ? 'Int64Input' : 'string';
+  const type = isInt64(field) ? int64 : (SCALARS[field.type] ?? field.resolvedType.name);
+  const value = field.repeated ? `readonly ${type}[]` : type;
+  const isOptional = isRequest || isAlternative(field) || isAddedSinceRelease(field);
+  const comment = field.comment === null ? [] : [`  /** ${field.comment.replaceAll('\n', ' ')} */`];
+  return [...comment, `  readonly ${field.name}${isOptional ? '?' : ''}: ${value};`];
+}
+
+function messageLines(type) {
   if (type.fieldsArray.length === 0)
     return [`export type ${type.name} = Readonly<Record<never, never>>;`, ''];
-  const fields = type.fieldsArray.flatMap((field) => fieldLines(view, field, requests.has(type)));
-  return [`export interface ${type.name} {`, ...fields, ...(view.trailerLines?.[type.name] ?? []), '}', ''];
+  const fields = type.fieldsArray.flatMap((field) => fieldLines(field, requests.has(type)));
+  return [`export interface ${type.name} {`, ...fields, ...(TRAILER_LINES[type.name] ?? []), '}', ''];
 }
 
 function callLines(kind, isStream) {
@@ -122,53 +95,49 @@ function callLines(kind, isStream) {
   ];
 }
 
-async function sourceOf(view) {
-  const lines = [
-    '/**',
-    ` * ${view.about[0]} Generated from gateway.proto by`,
-    ' * scripts/generate-gateway-messages.mjs; never edited by hand.',
-    ' *',
-    ` * ${view.about[1]}`,
-    ' */',
-    `import type { ${view.int64} } from './int64.js';`,
-    '',
-    `export type { ${view.int64} };`,
-    '',
-    ...enums.flatMap((type) => [...view.enumLines(type), '']),
-    ...types.flatMap((type) => messageLines(view, type)),
-    ...callLines('Unary', false),
-    ...callLines('ServerStreaming', true),
-  ];
-  return prettier.format(lines.join('\n'), {
-    ...(await prettier.resolveConfig(view.target)),
-    parser: 'typescript',
-  });
-}
+const FILES = {
+  client: {
+    target: pathOf('../src/gateway-messages/client-messages.ts'),
+    lines: [
+      '/**',
+      ' * The messages and calls of the gateway as a client sees them. Generated from gateway.proto by',
+      ' * scripts/generate-gateway-messages.mjs; never edited by hand.',
+      ' *',
+      ' * Every field of a request is optional, while a response has all its fields. 64-bit integers arrive as decimal text.',
+      ' */',
+      "import type { Int64Input } from './int64.js';",
+      '',
+      'export type { Int64Input };',
+      '',
+      ...enums.flatMap(enumLines),
+      ...types.flatMap(messageLines),
+      ...callLines('Unary', false),
+      ...callLines('ServerStreaming', true),
+    ],
+  },
+  contract: {
+    target: pathOf('../src/gateway-messages/contract.ts'),
+    lines: [
+      '/**',
+      ' * gateway.proto in the JSON form that `Root.fromJSON` of protobufjs reads. Generated by',
+      ' * scripts/generate-gateway-messages.mjs; never edited by hand.',
+      ' */',
+      '',
+      '/** This type keeps the lists of the contract mutable, as the types of protobufjs demand. */',
+      'interface Descriptor { readonly [name: string]: Descriptor | unknown[] | string | number | boolean }',
+      '',
+      `export const GATEWAY_CONTRACT = ${JSON.stringify(root.toJSON())} as const satisfies Descriptor;`,
+    ],
+  },
+};
 
-async function contractSource() {
-  const target = pathOf('../src/gateway-messages/contract.ts');
-  const lines = [
-    '/**',
-    ' * gateway.proto in the JSON form that `Root.fromJSON` of protobufjs reads. Generated by',
-    ' * scripts/generate-gateway-messages.mjs; never edited by hand.',
-    ' */',
-    `export const GATEWAY_CONTRACT = ${JSON.stringify(root.toJSON())};`,
-  ];
+async function sourceOf({ target, lines }) {
   return prettier.format(lines.join('\n'), {
     ...(await prettier.resolveConfig(target)),
     parser: 'typescript',
   });
 }
 
-const sources = {
-  client: () => sourceOf(client),
-  server: () => sourceOf(server),
-  contract: contractSource,
-};
 const [flag, printed] = process.argv.slice(2);
-if (flag === '--print') process.stdout.write(await sources[printed]());
-else {
-  writeFileSync(client.target, await sources.client());
-  writeFileSync(server.target, await sources.server());
-  writeFileSync(pathOf('../src/gateway-messages/contract.ts'), await sources.contract());
-}
+if (flag === '--print') process.stdout.write(await sourceOf(FILES[printed]));
+else for (const file of Object.values(FILES)) writeFileSync(file.target, await sourceOf(file));

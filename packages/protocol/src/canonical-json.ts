@@ -36,6 +36,16 @@ export function canonicalJson(input: string): CanonicalJsonResult {
   }
 }
 
+/**
+ * Returns the canonical form of a text that is one JSON value and nothing else, and undefined for any other text.
+ * @param type the type that the value must have; by default any
+ */
+export function wholeJson(input: string, type?: JsonType): JsonText | undefined {
+  const json = canonicalJson(input);
+  if (json.kind !== 'value' || input.slice(json.end).trim() !== '') return undefined;
+  return type === undefined || json.type === type ? json.text : undefined;
+}
+
 class MalformedJson extends Error {
   constructor(readonly offset: number) {
     super(`Malformed JSON at offset ${offset}`);

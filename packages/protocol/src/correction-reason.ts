@@ -9,8 +9,6 @@ export interface OutdatedCopy extends CorrectionScope {
   readonly name: string;
   /** Whether the sender may request that the outdated copy of the variable is recomputed. */
   readonly isRefreshable: boolean;
-  /** Whether the outdated variable is a multi-instance iteration's input element, and its item has left the input collection. */
-  readonly isMovedItem?: boolean;
 }
 
 /**
@@ -31,24 +29,11 @@ export const KEPT_VALUE_KINDS = [
 export type KeptValueKind = (typeof KEPT_VALUE_KINDS)[number];
 
 /**
- * The problems that a change of the input collection causes for items of a running multi-instance loop. The first three reject
- * the change unless it is forced.
- * - TWICE, SKIPPED: the loop would process the items twice, or not at all
- * - REMOVED: the loop would process the items although the change removes them
- * - NOT_TAKEN: the items are new, and the loop will not process them
- * - FINISHED: the loop has already processed the items with their old values
+ * Why an edit of a running loop's rows has no effect:
+ * - FINISHED: the loop has already processed the rows with their old values
  * - SAME_INPUTS: as FINISHED, and nothing else changes, so the failed iteration gets the same inputs again
- * - MOVED: the items' results have other indexes in the output collection than the items have in the changed input collection
  */
-export const ROW_PROBLEMS = [
-  'TWICE',
-  'SKIPPED',
-  'REMOVED',
-  'NOT_TAKEN',
-  'FINISHED',
-  'SAME_INPUTS',
-  'MOVED',
-] as const;
+export const ROW_PROBLEMS = ['FINISHED', 'SAME_INPUTS'] as const;
 export type RowProblem = (typeof ROW_PROBLEMS)[number];
 
 export interface NamedRows {
@@ -56,6 +41,27 @@ export interface NamedRows {
   /** The names of the first few affected loop items, such as `items[2]`, or `item 2` if an expression computes the collection. */
   readonly names: readonly string[];
   readonly count: number;
+}
+
+/**
+ * How a change violates the rule that a running loop's list keeps its length and its order:
+ * - LENGTH: the list gains or loses rows
+ * - ORDER: several rows are replaced, so they may have moved
+ * - SELECTION: the loop's input collection would have other rows, or another order
+ * - UNMATCHED: the list has changed so much since the loop began that an edited row's item cannot be found
+ * - OUTPUT: the loop's output collection has the name of the list, which it hides and will replace
+ * - MIGRATED: the loop has kept the items of an earlier version's input collection, which read the list
+ */
+export type LoopProblem = 'LENGTH' | 'ORDER' | 'SELECTION' | 'UNMATCHED' | 'OUTPUT' | 'MIGRATED';
+
+export interface LoopFault {
+  readonly kind: 'KEPT_LOOP_ITEM';
+  readonly stepId: string;
+  /** The loop's input element, or its ID if it has none. */
+  readonly name: string;
+  /** `problem` and `list`, which is the path of the list, are missing if the partition's leader runs version 1.7. */
+  readonly problem?: LoopProblem;
+  readonly list?: string;
 }
 
 /** Why the placeholder of a masked value in a request cannot be replaced by the stored value. */
@@ -66,9 +72,6 @@ export type CorrectionObstacle = { readonly stepId: string } & (
   | { readonly kind: 'OUTDATED_COPIES'; readonly copies: readonly OutdatedCopy[] }
   | { readonly kind: 'DROPPED_FIELD'; readonly name: string; readonly variable: string }
   | { readonly kind: 'RECOMPUTED_COPY'; readonly name: string; readonly sources: readonly string[] }
-  // A running multi-instance loop would continue with its old items. `rows` is missing if the partition's leader runs version
-  // 1.6.
-  | { readonly kind: 'KEPT_LOOP_ITEM'; readonly name: string; readonly rows?: readonly NamedRows[] }
   | { readonly kind: 'MASKED_ROW'; readonly rows: NamedRows }
   | {
       readonly kind: 'RESTORED_RESULT' | 'APPLIED_OUTPUT' | 'KEPT_JOB_TYPE' | 'SUBMITTED_VARIABLE';
@@ -81,6 +84,7 @@ export type PathProblem = 'MISSING' | 'NOT_AN_OBJECT' | 'NOT_A_LIST' | 'BEYOND_L
 
 export type CorrectionReason =
   | CorrectionObstacle
+  | LoopFault
   | {
       readonly kind: 'INVALID_PATH';
       readonly path: string;

@@ -36,6 +36,7 @@ export interface ReportedKeptValue extends Reach {
   readonly isRefreshable: boolean;
   readonly rows?: NamedRows | undefined;
   readonly isUncertain?: boolean | undefined;
+  readonly isReturned?: boolean | undefined;
 }
 
 export interface ReportedVariable {

@@ -7,6 +7,7 @@ import type {
   CorrectionReason,
   CorrectionScope,
   KeptValueKind,
+  LoopFault,
   NamedRows,
   PathProblem,
   PlaceholderProblem,
@@ -17,7 +18,11 @@ export interface OptionSyntax {
   scope(elementId: string): string;
   /** The option, such as `--force`, that overrides the rejection of a correction that looks like a mistake. */
   readonly force?: string;
-  /** The text that tells the user how to skip a failed job with this client. It is inserted into the advice. */
+  /** The option that leaves the copies as they are. */
+  readonly noRefresh?: string;
+  /** Formats the option that sets the value at a path. */
+  set?(path: string): string;
+  /** The command that completes a failed job. */
   readonly skipJob?: string;
 }
 
@@ -47,9 +52,9 @@ export function isOverridable({ kind }: CorrectionReason): boolean {
 
 const PLACEHOLDER_PROBLEMS: Readonly<Record<PlaceholderProblem, string>> = {
   NO_STORED_VALUE: 'no value is stored in its place, or its string was edited. Enter the real value',
-  MOVED_ROWS: 'the items of its list may have been removed or reordered. Enter the real value',
-  UNRECOGNIZED_ROW:
-    'a changed item of its list cannot be told from the others. Change one item at a time and keep their order, or enter the real values',
+  MOVED_ROWS:
+    'a row that looks the same was changed or removed, so rows may have moved. Enter the real values',
+  UNRECOGNIZED_ROW: 'its row has changed, and may now be another one. Enter the real values of that row',
   TOO_LARGE: 'the variable is too large. Enter the real value',
 };
 
@@ -58,30 +63,22 @@ export function formatCorrectionReason(
   syntax?: OptionSyntax,
   mayModify = true,
 ): string {
-  const override =
-    isOverridable(reason) && !offersToKeep(reason) ? `. To apply it as it is, ${forceIt(syntax)}` : '';
+  // The message for outdated copies offers `force` itself, as one of several remedies.
+  const offersForce = isOverridable(reason) && reason.kind !== 'OUTDATED_COPIES';
+  const override = offersForce ? `. To apply it as it is, ${forceIt(syntax)}` : '';
   return `Nothing was changed. ${explain(reason, syntax, mayModify)}${override}`;
 }
 
-/**
- * Formats the advice on how to skip a failed iteration of a multi-instance activity. It does not suggest terminating the
- * iteration, because that would end a sequential activity.
- */
-export function formatSkipAdvice(syntax: OptionSyntax | undefined): string {
-  const commands = syntax?.skipJob === undefined ? '' : `: ${syntax.skipJob}`;
-  return `To skip a failed job, complete it by hand while its job type is paused${commands}`;
-}
-
 function forceIt(syntax: OptionSyntax | undefined): string {
-  return `force the correction${syntax?.force === undefined ? '' : ` with ${syntax.force}`}`;
+  return `force the correction${withOption(syntax?.force)}`;
 }
 
-/** Whether the message for this rejection already says that forcing the correction would leave old values in mapped variables. */
-function offersToKeep(reason: CorrectionReason): boolean {
-  return reason.kind === 'OUTDATED_COPIES' && !reason.copies.some(({ isMovedItem }) => isMovedItem);
+function withOption(option: string | undefined): string {
+  return option === undefined ? '' : ` with ${option}`;
 }
 
 function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, mayModify: boolean): string {
+  const noRefresh = `leave the copies as they are${withOption(syntax?.noRefresh)}`;
   switch (reason.kind) {
     case 'INVALID_PATH':
       return `'${reason.path}' cannot be edited, because ${reason.part === reason.path ? 'it' : `'${reason.part}'`} ${PATH_PROBLEMS[reason.problem]}`;
@@ -115,15 +112,11 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
     }
     case 'OTHER_CASE':
       return (
-        `'${reason.name}' would be a new variable, but '${reason.stepId}' sees '${reason.variable}', which would keep its old value. ` +
-        `Names are case-sensitive, so write '${reason.variable}'. If you do need a new variable, set it before the retry`
+        `'${reason.name}' would be new, but '${reason.stepId}' sees '${reason.variable}', which would keep its old value. ` +
+        `Names are case-sensitive, so write '${reason.variable}'`
       );
-    case 'KEPT_LOOP_ITEM': {
-      const faults =
-        reason.rows?.map(formatRows).join(', and would ') ?? 'take its items from other positions';
-      const removesRow = mayModify && reason.rows?.some(({ problem }) => problem === 'REMOVED') === true;
-      return `The loop '${reason.stepId}' would ${faults}. Keep the rows that it has started in their places, and remove none that it will still take${removesRow ? `. ${formatSkipAdvice(syntax)}` : ''}`;
-    }
+    case 'KEPT_LOOP_ITEM':
+      return explainLoopFault(reason, syntax);
     case 'MASKED_ROW':
       return (
         `The failed item of '${reason.stepId}' would get the same inputs again, because the correction changes only ${listed(reason.rows)}, which the loop has finished. ` +
@@ -132,7 +125,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
     case 'PATH_AS_NAME':
       return `No variable has the name '${reason.name}'. To correct a field, edit it by its path, or give the whole value of '${reason.variable}'`;
     case 'UNRESOLVED_PLACEHOLDER':
-      return `"(hidden)" in '${reason.name}' cannot keep a masked value, because ${PLACEHOLDER_PROBLEMS[reason.problem]}`;
+      return `"(hidden)" in '${reason.name}' cannot keep a masked value, because ${PLACEHOLDER_PROBLEMS[reason.problem]}. To keep the masked values, edit only the fields that change${withOption(syntax?.set?.(reason.problem === 'UNRECOGNIZED_ROW' ? 'LIST[2].FIELD' : 'PATH'))}`;
     case 'INCIDENT_OUTSIDE_SCOPE':
       return (
         `The chosen scope does not contain the incident of ${formatScope(reason.step)}. ` +
@@ -150,23 +143,47 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
         'To remove variables, to set only missing ones or to refresh copies, edit the scope around the task'
       );
     case 'TOO_MANY_SCOPES':
-      return 'Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or refresh no copies';
+      return `Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or ${noRefresh}`;
     case 'SEVERAL_HIERARCHIES':
       return 'The incidents of a correction must belong to one process instance and the instances that it has called';
     case 'BUDGET_SPENT':
       return (
         'Computing the copies exceeds the budget of expressions. ' +
-        'Correct fewer incidents at a time, or raise camunda.expression.timeout'
+        `Correct fewer incidents at a time, raise camunda.expression.timeout, or ${noRefresh}`
       );
     case 'TOO_LARGE':
-      return 'The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time, or refresh fewer copies';
+      return `The corrected variables and their copies exceed the maximum message size. Correct fewer incidents at a time, or ${noRefresh}`;
     default:
       return `The correction would not reach '${reason.stepId}', because ${explainObstacle(reason, syntax, mayModify)}`;
   }
 }
 
+function explainLoopFault({ stepId, name, problem, list }: LoopFault, syntax?: OptionSyntax): string {
+  const rule = `While the loop '${stepId}' runs, ${list === undefined ? 'its list' : `'${list}'`} must keep its length and its order`;
+  const edit = (path: string) => syntax?.set?.(path) ?? path;
+  const byPath = `Edit a row by its path, as in ${edit(`${list ?? 'LIST'}[2].FIELD`)}`;
+  const byItem = `Edit a running item itself, as in ${edit(`${name}.FIELD`)}`;
+  const skip = `To skip a failed row, complete its job${withOption(syntax?.skipJob)}`;
+  switch (problem) {
+    case 'LENGTH':
+      return `${rule}, but the change adds or removes rows. ${byPath}. ${skip}`;
+    case 'ORDER':
+      return `${rule}, but the change replaces more than one row, so rows may have moved. A masked value that you give counts as changed, even if it is the stored one. ${byPath}`;
+    case 'SELECTION':
+      return `${rule}, but its input collection might then have other rows or another order. Edit one row at a time, and no field that selects or sorts the rows. ${skip}`;
+    case 'UNMATCHED':
+      return `'${list}' has changed since the loop '${stepId}' began, so the item of an edited row cannot be found. ${byItem}`;
+    case 'OUTPUT':
+      return `The loop '${stepId}' will replace '${list}' with its results, and the change would reach none of its items. ${byItem}`;
+    case 'MIGRATED':
+      return `The loop '${stepId}' has kept its items from '${list}' through a migration, and no longer reads that list, so the change would reach none of them. ${byItem}`;
+    default:
+      return `${rule}. ${byPath}`;
+  }
+}
+
 function explainObstacle(
-  obstacle: Exclude<CorrectionObstacle, { kind: 'KEPT_LOOP_ITEM' | 'MASKED_ROW' }>,
+  obstacle: Exclude<CorrectionObstacle, { kind: 'MASKED_ROW' }>,
   syntax: OptionSyntax | undefined,
   mayModify: boolean,
 ): string {
@@ -174,12 +191,6 @@ function explainObstacle(
     mayModify ? `restart the ${step} with a modification` : `ask an operator to restart the ${step}`;
   switch (obstacle.kind) {
     case 'OUTDATED_COPIES': {
-      const item = obstacle.copies.find(({ isMovedItem }) => isMovedItem === true);
-      if (item !== undefined)
-        return (
-          `the loop item '${item.name}' of ${formatScope(item)} may no longer have its position in the list. ` +
-          `Keep the length and the order of the list, or add '${item.name}' itself to the correction`
-        );
       const copies = obstacle.copies.map((copy) => `'${copy.name}' of ${formatScope(copy)}`);
       const names = [
         ...new Set(obstacle.copies.flatMap(({ name, isRefreshable }) => (isRefreshable ? name : []))),
@@ -189,7 +200,7 @@ function explainObstacle(
         : `ask to refresh ${quoted(names)}`;
       return (
         `these local variables may be outdated, and cannot be refreshed safely: ${copies.join(', ')}. ` +
-        `To keep them, ${forceIt(syntax)}. Otherwise add their values to the correction, or ${names.length > 0 ? refresh : 'set them in their scopes and retry without one'}`
+        `To keep them, ${forceIt(syntax)}. Otherwise ${names.length > 0 ? `add their values to the correction, or ${refresh}` : 'set them in their own scopes first'}`
       );
     }
     case 'DROPPED_FIELD':
@@ -214,28 +225,6 @@ function listed({ names, count }: NamedRows): string {
   return `${names.join(', ')}${count > names.length ? ` and ${count - names.length} more` : ''}`;
 }
 
-function formatRows(rows: NamedRows): string {
-  const [names, them] = [listed(rows), rows.count === 1 ? 'it' : 'them'];
-  switch (rows.problem) {
-    case 'TWICE':
-      return `process ${names} twice`;
-    case 'SKIPPED':
-      return `skip ${names}`;
-    case 'REMOVED':
-      return `still process ${names}, although the change removes ${them}`;
-    case 'NOT_TAKEN':
-      return `not take ${names} of the changed list, because it has already chosen its items`;
-    case 'FINISHED':
-    case 'SAME_INPUTS':
-      return `not process ${names} again, because it has finished ${them}`;
-    case 'MOVED':
-      return `keep the ${rows.count === 1 ? 'result' : 'results'} of ${names} in the old order`;
-    default:
-      // This fallback is for an unknown problem, which only a newer server can send.
-      return `have a problem with ${names} (${String(rows.problem satisfies never)})`;
-  }
-}
-
 interface KeptValue {
   readonly kind: KeptValueKind;
   readonly name: string;
@@ -243,6 +232,7 @@ interface KeptValue {
   readonly count: number;
   readonly rows?: NamedRows | undefined;
   readonly isUncertain?: boolean | undefined;
+  readonly isReturned?: boolean | undefined;
 }
 
 /**
@@ -252,7 +242,7 @@ interface KeptValue {
 export function formatKeptValues(values: readonly KeptValue[], mayModify = true): readonly string[] {
   const isDoubtful = ({ kind, isUncertain }: KeptValue) => kind === 'RESULT' && isUncertain === true;
   const rankOf = ({ kind, rows }: KeptValue) =>
-    rows?.problem === 'SAME_INPUTS' ? 0 : rows ? 1 : kind === 'RESULT' ? 3 : 2;
+    rows?.problem === 'SAME_INPUTS' ? 0 : kind === 'LOOP' ? 1 : kind === 'RESULT' ? 3 : 2;
   const certain = values
     .filter((value) => !isDoubtful(value))
     .sort((one, other) => rankOf(one) - rankOf(other));
@@ -270,7 +260,7 @@ export function formatKeptValues(values: readonly KeptValue[], mayModify = true)
  * refreshes the value, it appends that option's name itself.
  */
 export function formatKeptValue(
-  { kind, name, elementId, count, rows, isUncertain }: KeptValue,
+  { kind, name, elementId, count, rows, isUncertain, isReturned }: KeptValue,
   mayModify = true,
 ): string {
   const renewal = (step: string) =>
@@ -280,16 +270,18 @@ export function formatKeptValue(
   const element = `'${elementId}'${count > 1 ? ` (${count} instances)` : ''}`;
   if (rows?.problem === 'SAME_INPUTS')
     return `The failed item of ${element} gets the same inputs again, because the correction changes only ${listed(rows)}, which the loop has finished`;
-  if (rows?.problem === 'MOVED')
-    return `The positions in the output collection '${name}' will not match the list, because the loop ${element} will ${formatRows(rows)}`;
-  if (rows !== undefined) return `The loop ${element} will ${formatRows(rows)}`;
+  if (rows?.problem === 'FINISHED')
+    return `The loop ${element} will not process ${listed(rows)} again, because it has finished ${rows.count === 1 ? 'it' : 'them'}`;
+  // A leader of another version may name other problems.
+  if (rows !== undefined)
+    return `The loop ${element} will have a problem with ${listed(rows)} (${String(rows.problem)})`;
   switch (kind) {
     case 'COPY':
       return `${element} keeps the old value in its copy '${name}'`;
     case 'CALLED_PROCESS':
       if (isUncertain === true)
         return `The called process ${element} has another value in '${name}' than its caller, which may be an old one`;
-      return `The called process ${element} keeps the old value in '${name}', and may write it back when it ends`;
+      return `The called process ${element} keeps the old value in '${name}'${isReturned === true ? ', and may write it back when it ends' : ''}`;
     case 'SOURCE':
       return `${element} keeps the old value in '${name}', of which only a copy is changed`;
     case 'CALLER':
@@ -301,7 +293,9 @@ export function formatKeptValue(
     case 'PROPERTY':
       return `${element} keeps the old ${name}. ${renewal('the step')}`;
     case 'LOOP':
-      return `The loop ${element} keeps the number or the values of the items that it has read from '${name}'`;
+      if (isUncertain === true)
+        return `The loop ${element} is not adjusted to the change of '${name}', so it may not process each row exactly once`;
+      return `The loop ${element} keeps the old values of the items that it has read from '${name}'`;
     case 'RESULT':
       return `${element} may have computed '${name}' from the old value, and does not compute it again`;
     default:

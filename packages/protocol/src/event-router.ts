@@ -1,4 +1,5 @@
 /** Assigns the events of a partition to the call hierarchies that they belong to, for replays and the import of history. */
+import { append } from './grouping.js';
 import { NO_KEY, type Key } from './key.js';
 import type { AnyRecord, RecordOf, Sender } from './record.js';
 
@@ -69,9 +70,7 @@ export class EventRouter {
     const rootKey = this.#roots.get(ownerKey);
     if (rootKey !== undefined) this.#deliver(rootKey, event);
     else if (ownerKey > 0 && precedesActivation(event)) {
-      const early = this.#earlyEvents.get(ownerKey) ?? [];
-      this.#earlyEvents.set(ownerKey, early);
-      early.push(event);
+      append(this.#earlyEvents, ownerKey, event);
     } else if ('processInstanceKey' in event.value) this.#deliver(ownerKey, event);
   }
 

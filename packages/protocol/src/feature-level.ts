@@ -33,12 +33,17 @@ export const FEATURE_LEVELS = {
   GREVY_1_5: 10,
   /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_6`. */
   GREVY_1_6: 11,
-  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_7`. The levels before this one are released, and frozen. */
+  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_1_7`. */
   GREVY_1_7: 12,
+  /** Adds the records and fields that are marked with `STORED_ONLY_SINCE_2_0`. The levels before this one are released, and frozen. */
+  GREVY_2_0: 13,
 } as const;
 
 /** The highest level that this version can read and write. */
 export const LATEST_FEATURE_LEVEL: number = Math.max(...Object.values(FEATURE_LEVELS));
 
-/** The minor version before this one. Its level is frozen, and a rolling upgrade can start from no older version (ADR 107). */
-export const PREVIOUS_RELEASE = { version: '1.6.0', featureLevel: FEATURE_LEVELS.GREVY_1_6 } as const;
+/**
+ * The release before this one. Its level is frozen, and is the lowest one that this version writes. A rolling upgrade can start
+ * from no older version (ADR 107).
+ */
+export const PREVIOUS_RELEASE = { version: '1.7.0', featureLevel: FEATURE_LEVELS.GREVY_1_7 } as const;

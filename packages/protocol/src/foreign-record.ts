@@ -6,11 +6,11 @@
 import { base64, fromBase64 } from './base64.js';
 import { canonicalJson } from './canonical-json.js';
 import { utf8Bytes } from './codec/text-encoding.js';
+import { elementsOf } from './json-scanner.js';
 import { jsonString } from './json-string.js';
 import { keyFromText, NO_KEY, type Key } from './key.js';
 import { messagePackToJson } from './message-pack-json.js';
 import {
-  elementsOf,
   membersOf,
   readObject,
   senderOf,

@@ -27,9 +27,6 @@ const NEUTRAL_PROPERTIES: ReadonlySet<string> = new Set([
   'synchronousResponse',
 ]);
 
-/** Part of the engine's rejection reason for a message from a connector that has not seen the latest process version yet. */
-export const OUTDATED_INBOUND_EVENT = 'a newer version of the process has been deployed';
-
 /**
  * Returns an element's fingerprint as two hashes, `ADMISSION.RESULT`: the first covers which events it accepts, and the second
  * which variables it creates. It is empty for an element that is not inbound.

@@ -22,14 +22,16 @@ export * from './compared-permissions.js';
 export * from './repair-permission.js';
 export * from './repeatable-upload.js';
 export * from './unstored-documents.js';
-export { BusClient } from './bus/bus-client.js';
+export { BusClient, leaderLost } from './bus/bus-client.js';
+export { type AnyCommand, decodeResponse, encodeResponse, responseOf } from './bus/packed-records.js';
+export { PUSHES_NUMBER, type RequestTag, textOfTag } from './bus/request-tag.js';
 export { BusServer, type ServedPartitions } from './bus/bus-server.js';
 export type { Channel } from './bus/channel.js';
 export { PassedRequests } from './bus/passed-requests.js';
 export { PassingValues } from './bus/passing-values.js';
 export type * from './gateway-calls.js';
 export type * from './runtime.js';
-export { canonicalJson } from './canonical-json.js';
+export { canonicalJson, wholeJson } from './canonical-json.js';
 export { javaDoubleText } from './java-double.js';
 export { isLongDecimal } from './long-decimal.js';
 export * from './clock-setting.js';
@@ -58,10 +60,10 @@ export * from './limits.js';
 export * from './model-warnings.js';
 export { utf8Size } from './message-pack-size.js';
 export * from './record.js';
-export { decodeRecord, encodeRecord } from './record-codec.js';
-export { elementsOf, membersOf, recordFromJson, type Members } from './record-from-json.js';
+export { decodeRecord, encodeRecord, PLAIN_ENVELOPE } from './record-codec.js';
+export { elementsOf } from './json-scanner.js';
+export { membersOf, recordFromJson, type Members } from './record-from-json.js';
 export * from './foreign-record.js';
-export { messagePackToJson } from './message-pack-json.js';
 export {
   envelopeInFormat,
   isIntentShownIn,
@@ -87,7 +89,7 @@ export {
   RECORD_FORMATS,
   type RecordFormat,
 } from './schema/since.js';
-export { JsonDemand, StoredRecords } from './stored-records.js';
+export { decodeRecords, JsonDemand, StoredRecords } from './stored-records.js';
 export {
   type BacklogReason,
   PROBLEM_KINDS,
@@ -140,9 +142,7 @@ export {
 export * from './audited-kinds.js';
 export type * from './values/batch-operation-chunk.js';
 export type * from './values/batch-operation-creation.js';
-export type * from './values/batch-operation-execution.js';
 export type * from './values/batch-operation-lifecycle-management.js';
-export type * from './values/checkpoint.js';
 export type * from './values/clock.js';
 export type { ElementPaths } from './values/element-paths.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
@@ -155,14 +155,10 @@ export { SCALE_PARTITION_ID, type CopiedEntity, type CopiedValue, type ScaleValu
 export type * from './values/command-distribution.js';
 export type * from './values/compensation-subscription.js';
 export type * from './values/conditional-evaluation.js';
-export type * from './values/conditional-subscription.js';
 export type * from './values/decision-evaluation.js';
 export type * from './values/decision-requirements.js';
 export type * from './values/decision.js';
-export type * from './values/deployment-distribution.js';
 export type * from './values/deployment.js';
-export type * from './values/error.js';
-export type * from './values/escalation.js';
 export type * from './values/form.js';
 export type * from './values/global-listener.js';
 export { TASK_LISTENER_EVENTS } from './values/global-listener.js';
@@ -174,6 +170,7 @@ export {
   IDENTITY_ENTITIES,
   identityEntry,
   idOfEntity,
+  partiesOf,
   qualifiedId,
   ROLE_ASSIGNMENT_TYPE,
   subjectOfAuthorization,
@@ -188,7 +185,6 @@ export {
 } from './values/history.js';
 export type * from './values/history-deletion.js';
 export type * from './values/incident.js';
-export type * from './values/job-batch.js';
 export {
   EMPTY_PERMIT_LEDGER,
   type JobPermitValue,
@@ -200,20 +196,16 @@ export {
 export { JOB_POLICY_PARTITION_ID, type JobPolicyValue } from './values/job-policy.js';
 export type { JobQueueValue, QueriedPoll } from './values/job-queue.js';
 export { FIRST_JOB_RECOVERY_PARTITION_ID, type JobRecoveryValue } from './values/job-recovery.js';
+export * from './job-delivery.js';
 export * from './job-policies.js';
 export type * from './values/job.js';
 export { listenerResult, NO_JOB_RESULT } from './values/job.js';
 export { NO_SECRET_PLACES, secretPlace, type SecretPlace } from './values/secret-place.js';
 export * from './secret-references.js';
 export * from './json-paths.js';
-export type * from './values/message-batch.js';
 export type * from './values/message-correlation.js';
-export type * from './values/message-start-event-subscription.js';
 export type * from './values/message-subscription.js';
 export type * from './values/message.js';
-export type * from './values/process-event.js';
-export type * from './values/process-instance-batch.js';
-export type * from './values/process-instance-creation.js';
 export type * from './values/process-instance-migration.js';
 export {
   CHANGED_EVENT_PROPERTIES,
@@ -221,20 +213,13 @@ export {
   KEPT_PROPERTIES,
   keptDeclaration,
   MIGRATION_REMEDIES,
-  MOVED_SINCE_DRY_RUN,
   TOKEN_CONFLICTS,
   tokenConflict,
 } from './values/process-instance-migration.js';
 export type * from './values/process-instance-modification.js';
-export type * from './values/process-instance-result.js';
 export type * from './values/process-instance.js';
-export type * from './values/process-message-subscription.js';
 export type * from './values/process.js';
-export type * from './values/resource-deletion.js';
 export type * from './values/resource.js';
-export type * from './values/runtime-instruction.js';
-export type * from './values/signal-subscription.js';
-export type * from './values/signal.js';
 export type * from './values/timer.js';
 export type * from './values/user-task.js';
 export {
@@ -245,10 +230,10 @@ export {
   RESOLVE_GROUP_NAMES_ACTION,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,
+  USER_TASK_STATE_AFTER,
   userTaskAttributes,
 } from './values/user-task.js';
 export type * from './values/variable-document.js';
-export type * from './values/variable.js';
 export * from './trace-ids.js';
 export {
   correlationKeyOfEntry,
@@ -281,8 +266,9 @@ export {
   type PartitionImportStatus,
   type StoredHierarchy,
 } from './values/import.js';
-export { admitTheSame, inboundFingerprintOf, OUTDATED_INBOUND_EVENT } from './inbound-fingerprint.js';
+export { admitTheSame, inboundFingerprintOf } from './inbound-fingerprint.js';
 export { type InboundEventValue, NO_INBOUND_EVENT } from './values/inbound-event.js';
+export { getOrCreate } from './get-or-create.js';
 export { memoize } from './memoize.js';
 export {
   PARKED_MS,

@@ -44,15 +44,6 @@ const DEFAULT_BACKOFF_FACTOR = 2;
 const DEFAULT_MAX_BACKOFF_MS = 3_600_000;
 
 /**
- * The prefixes of the error messages with which a gateway fails jobs that it could not deliver to a worker. A policy adds no
- * backoff to such failures.
- */
-export const UNDELIVERED_JOB_MESSAGES = {
-  clientGone: 'Failed to send activated jobs to client',
-  tooLarge: 'the response is bigger than the maximum allowed message size',
-} as const;
-
-/**
  * Returns the policies that apply to a job, narrowest first. The narrowest policy that sets a backoff decides the backoff, and
  * likewise for `maxTimeouts`. The pauses and limits of all returned policies apply.
  */

@@ -2,7 +2,7 @@
  * An immutable list of canonical JSON texts. A changed copy shares all but one chunk of items with the original, and the text of
  * the whole list is built lazily.
  */
-import { endOfValue } from './json-scanner.js';
+import { elementsOf } from './json-scanner.js';
 import { JSON_NULL, type JsonText } from './json-text.js';
 
 const EMPTY_LIST = '[]';
@@ -31,12 +31,7 @@ export class JsonList {
   /** Parses the JSON text of a list. Returns undefined if the text is not a list. */
   static of(text: JsonText): JsonList | undefined {
     if (!text.startsWith('[')) return undefined;
-    const items: JsonText[] = [];
-    for (let start = 1; start < text.length - 1;) {
-      const end = endOfValue(text, start);
-      items.push(text.slice(start, end) as JsonText);
-      start = end + 1;
-    }
+    const items = elementsOf(text) as readonly JsonText[];
     const chunks: Chunk[] = [];
     for (let first = 0; first < items.length; first += CHUNK_ITEMS) {
       chunks.push({ items: items.slice(first, first + CHUNK_ITEMS), text: undefined });

@@ -49,3 +49,14 @@ export function endOfValue(text: string, start: number): number {
   }
   throw new TypeError('Expected canonical JSON text, but a value does not end');
 }
+
+/** Splits the canonical JSON text of a list into the texts of its elements. */
+export function elementsOf(json: string): readonly string[] {
+  const elements: string[] = [];
+  for (let start = 1; start < json.length - 1;) {
+    const end = endOfValue(json, start);
+    elements.push(json.slice(start, end));
+    start = end + 1;
+  }
+  return elements;
+}

@@ -123,3 +123,6 @@ export const MAX_PATH_STEPS = 64;
 
 /** The maximum length of the idempotency key of a request that starts a process instance. */
 export const MAX_IDEMPOTENCY_KEY_LENGTH = 255;
+
+/** The total size of the files whose results `file-cache.ts` keeps. Their models take many times as much memory. */
+export const MAX_CACHED_FILE_BYTES = 8 * 1024 * 1024;

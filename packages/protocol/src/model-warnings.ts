@@ -1,4 +1,5 @@
 /** The warnings of a deployment, and how they travel in the trailers of a gRPC call (ADR 185). */
+import { tryParseJson } from './try-parse-json.js';
 
 /** A warning about a part of a deployed file that the engine does not execute. */
 export interface ModelWarning {
@@ -44,17 +45,13 @@ export function warningsOfTrailers(
 ): DeploymentWarnings {
   const text = trailers[WARNINGS_TRAILER];
   if (text === undefined) return {};
-  try {
-    const warnings: unknown = JSON.parse(text);
-    if (!Array.isArray(warnings)) return {};
-    const omittedWarnings = Number(trailers[OMITTED_TRAILER] ?? 0);
-    return {
-      warnings: warnings as readonly ModelWarning[],
-      ...(omittedWarnings > 0 ? { omittedWarnings } : {}),
-    };
-  } catch {
-    return {};
-  }
+  const warnings = tryParseJson(text);
+  if (!Array.isArray(warnings)) return {};
+  const omittedWarnings = Number(trailers[OMITTED_TRAILER] ?? 0);
+  return {
+    warnings: warnings as readonly ModelWarning[],
+    ...(omittedWarnings > 0 ? { omittedWarnings } : {}),
+  };
 }
 
 /** Returns the warnings of a response from a gateway in the same process, which needs no trailers. */

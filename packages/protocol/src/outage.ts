@@ -39,6 +39,15 @@ export function outageOf(topology: ClusterTopology): Outage {
   };
 }
 
+/**
+ * Returns a sentence for an observer that reaches no majority of the brokers, or undefined if it does. Such an observer cannot
+ * tell whether the others are down.
+ */
+export function cutOffWarning(observer: string, downBrokers: number, allBrokers: number): string | undefined {
+  if (2 * downBrokers < allBrokers) return undefined;
+  return `${observer} reaches no majority of the brokers, so it may itself be cut off.`;
+}
+
 /** Returns one sentence for each broker that is down and each unavailable partition. The list is empty for a healthy cluster. */
 export function formatOutage({ downBrokerIds, unavailablePartitionIds }: Outage): readonly string[] {
   return [

@@ -22,11 +22,13 @@ export type BacklogReason = 'PAUSE' | 'LIMIT' | 'STALLED' | 'SLOW';
 export type ServerProblemReason =
   | 'NO_LEADER'
   | 'BROKER_DOWN'
+  | 'LINK_DOWN'
   | 'DISK_FULL'
   | 'DISK_FILLING'
   | 'NOT_PROCESSING'
   | 'OVERLOADED'
   | 'EXPORTER_STUCK'
+  | 'EXPORTER_MISSING'
   | 'EXPORTING_PAUSED'
   | 'RECORDS_REFUSED'
   | 'HISTORY_BEHIND'

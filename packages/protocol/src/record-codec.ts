@@ -69,6 +69,9 @@ export const NO_DETAILS: RecordDetails = Object.freeze({
   sender: undefined,
 });
 
+/** The usual values of a record's envelope, for building a record outside the hot paths. */
+export const PLAIN_ENVELOPE = { ...NO_DETAILS, sourceRecordPosition: -1, processedInBatch: false };
+
 /** The fields of a record that precede its value, except those that the reader keeps in `reader.previous`. */
 export interface RecordHeader {
   readonly kind: RecordKind;

@@ -1,7 +1,7 @@
 /** Reads a record back from the JSON of any record format. Fields that JSON does not show get their defaults. */
 import { fromBase64 } from './base64.js';
 import { documentEntries } from './documents.js';
-import { endOfValue } from './json-scanner.js';
+import { elementsOf } from './json-scanner.js';
 import type { JsonDocument } from './json-text.js';
 import { keyFromText } from './key.js';
 import type { AnyRecord, RecordEnvelope, Sender } from './record.js';
@@ -124,16 +124,6 @@ function readVariant(variants: Variants, members: Members, dialect: Dialect): ob
 /** Splits a JSON object into its members. The text must be canonical JSON. */
 export function membersOf(json: string): Members {
   return new Map(documentEntries(json as JsonDocument));
-}
-
-export function elementsOf(json: string): readonly string[] {
-  const elements: string[] = [];
-  for (let start = 1; start < json.length - 1;) {
-    const end = endOfValue(json, start);
-    elements.push(json.slice(start, end));
-    start = end + 1;
-  }
-  return elements;
 }
 
 function required(members: Members, name: string): string {

@@ -10,7 +10,11 @@ import type { ProcessInstanceCreationValue } from './values/process-instance-cre
 export function routingKeyOfStart({
   businessId,
   idempotencyHash,
-}: Pick<ProcessInstanceCreationValue, 'businessId' | 'idempotencyHash'>): string | undefined {
+  restart,
+}: Pick<ProcessInstanceCreationValue, 'businessId' | 'idempotencyHash'> &
+  Partial<Pick<ProcessInstanceCreationValue, 'restart'>>): string | undefined {
+  // A lock on a correlation key works only on the partition that gets the messages with that key.
+  if (restart !== undefined && restart.correlationKey !== '') return restart.correlationKey;
   if (businessId !== '') return businessId;
   return idempotencyHash === '' ? undefined : idempotencyHash;
 }

@@ -1,5 +1,5 @@
 /** The feature level that a record needs, as the descriptions of its value type, intent and fields say (ADR 107). */
-import type { CommandOutcome } from './bus/bus.js';
+import type { ClusterTopology, CommandOutcome } from './bus/bus.js';
 import type { Sender } from './record.js';
 import { nameIn8_3 } from './record-format/names-of-8.3.js';
 import { isTypeNewerThan8_9, nameIn8_9 } from './record-format/names-of-8.9.js';
@@ -7,6 +7,7 @@ import type { AnyObjectSchema, FieldKind } from './schema/description.js';
 import { isDefault } from './schema/field.js';
 import { SINCE_8_9, SINCE_8_10 } from './schema/since.js';
 import { type ValueType, valueTypeDescription } from './value-types.js';
+import { errorMessageOf } from './error-reason.js';
 
 /**
  * Returns the lowest feature level at which the record may be written. Fields with their default value are not stored and do not
@@ -33,17 +34,32 @@ export function requiredFeatureLevel({
   );
 }
 
-/** Returns the error message for a request that needs a higher feature level than the cluster has. */
-export function upgradeNotFinishedMessage(what: string): string {
-  return `${what} cannot be used while a broker runs an older version. Finish the upgrade of the cluster, then try again.`;
+/**
+ * Returns the error message for a request that needs a higher feature level than the cluster has. With a topology, it names the
+ * brokers that hold the upgrade up.
+ */
+export function upgradeNotFinishedMessage(what: string, topology?: ClusterTopology): string {
+  return errorMessageOf('UPGRADE_NOT_FINISHED', what, upgradeObstacleOf(topology));
+}
+
+/** Says what holds an upgrade up, such as `broker 2 runs an older version`. */
+export function upgradeObstacleOf(topology?: ClusterTopology): string {
+  const obstacles = topology?.upgradeBlockers?.map(({ nodeId, reason }) =>
+    reason === 'OLDER'
+      ? `broker ${nodeId} runs an older version`
+      : `broker ${nodeId} is down and its version is unknown`,
+  );
+  return obstacles?.join(' and ') ?? 'a broker runs an older version';
 }
 
 /**
  * Returns the failure for a command that is refused during a rolling upgrade, because brokers of the older version could not read
  * it from the log.
  */
-export function upgradeNotFinished(): Extract<CommandOutcome, { readonly kind: 'failed' }> {
-  const message = upgradeNotFinishedMessage('A feature of this request');
+export function upgradeNotFinished(
+  topology?: ClusterTopology,
+): Extract<CommandOutcome, { readonly kind: 'failed' }> {
+  const message = upgradeNotFinishedMessage('A feature of this request', topology);
   return { kind: 'failed', code: 'UPGRADE_NOT_FINISHED', message };
 }
 

@@ -10,6 +10,7 @@ import {
   type Scope,
   scopeOf,
 } from './permissions.js';
+import { errorMessageOf } from './error-reason.js';
 
 /** A type of resource with one of its permissions, such as `BATCH.READ`. */
 export type Permission = { [Type in ResourceType]: `${Type}.${PermissionOn<Type>}` }[ResourceType];
@@ -147,13 +148,10 @@ export function insufficientPermissionsReason(
 ): string {
   const [resourceType, permissionType] = partsOfPermission(permission);
   const ids = [...new Set([ANY_RESOURCE, resourceId])].join(', ');
-  return (
-    `Insufficient permissions to perform operation '${permissionType}' on resource '${resourceType}', ` +
-    `required resource identifiers are one of '[${ids}]'`
-  );
+  return errorMessageOf('CHANGE_FORBIDDEN', permissionType, resourceType, ids);
 }
 
 export function unauthorizedReadReason(permission: Permission): string {
   const [resourceType, permissionType] = partsOfPermission(permission);
-  return `Unauthorized to perform operation '${permissionType}' on resource '${resourceType}'`;
+  return errorMessageOf('READ_FORBIDDEN', permissionType, resourceType);
 }

@@ -1,4 +1,5 @@
 /** The headers and messages that identify a server as a copy that was restored from a backup (ADR 76). */
+import { errorMessageOf } from './error-reason.js';
 
 /** The gRPC trailer that a server adds to its `Topology` response if it is a copy that was restored from a backup. */
 export const COPY_TRAILER = 'grevy-copy';
@@ -12,6 +13,4 @@ export const INSTALLATION_HEADER = 'grevy-installation';
 /** The worker name with which Grevy's connectors activate jobs. It is the same in every release. */
 export const CONNECTOR_WORKER = 'grevy-connectors';
 
-export const COPY_NOTICE =
-  'This is a restored copy: connectors, notifications, exporters and backups are off, and shared document stores are read-only. ' +
-  "To make it production, run 'grevy copy release' and restart its brokers.";
+export const COPY_NOTICE = errorMessageOf('RESTORED_COPY');

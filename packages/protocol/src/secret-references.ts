@@ -65,9 +65,9 @@ export interface InjectedSecret {
 }
 
 /**
- * Whether an incident is about a secret that could not be resolved. Record formats before 8.10 show such an incident as
+ * Whether the incident of a job is about a secret that could not be resolved. Record formats before 8.10 show such an incident as
  * IO_MAPPING_ERROR, a type that no other job incident has.
  */
-export function isSecretIncident(errorType: string, isOfJob: boolean): boolean {
-  return isOfJob && (errorType === 'SECRET_RESOLUTION_ERROR' || errorType === 'IO_MAPPING_ERROR');
+export function isSecretIncident(errorType: string): boolean {
+  return errorType === 'SECRET_RESOLUTION_ERROR' || errorType === 'IO_MAPPING_ERROR';
 }

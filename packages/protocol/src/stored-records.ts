@@ -70,7 +70,7 @@ export class StoredRecords {
     this.#demand = demand;
     // If the exporters want only decoded records and no JSON, the batch is decoded at once. That saves a separate pass to read
     // the positions and timestamps.
-    if (demand.takeRecordsOnly()) this.#records = readRecords(payload);
+    if (demand.takeRecordsOnly()) this.#records = decodeRecords(payload);
     this.#json =
       this.#records === undefined ? readBatch(payload, demand) : withoutJson(this.#records, demand.format);
     this.positions = this.#json.positions;
@@ -113,7 +113,7 @@ export class StoredRecords {
 
   record(index: number): AnyRecord {
     this.#demand.addRecords();
-    this.#records ??= readRecords(this.#payload);
+    this.#records ??= decodeRecords(this.#payload);
     // Index the array directly, and call `#one` only to throw for an invalid index. `#one` is slow, because it is called with
     // many kinds of arrays, which keeps V8 from optimizing it.
     return this.#records[index] ?? this.#one(this.#records, index);
@@ -208,7 +208,11 @@ function withoutJson(records: readonly AnyRecord[], format: RecordFormat): Batch
   };
 }
 
-function readRecords(payload: Uint8Array): readonly AnyRecord[] {
+/**
+ * Decodes the records of a payload, in order.
+ * @throws {DecodeError} if the bytes are not records, or are records of a newer version
+ */
+export function decodeRecords(payload: Uint8Array): readonly AnyRecord[] {
   const reader = new BatchReader(payload);
   const records: AnyRecord[] = [];
   while (!reader.atEnd) records.push(decodeRecord(reader));

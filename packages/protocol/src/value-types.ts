@@ -2,7 +2,7 @@
  * The table of all value types (spec 03 §4 and 5). A value type says which kind of entity a record is about, and its ID is stored
  * in the log. The fields and intents of each value type are in its own file in `values/`.
  */
-import type { CommandIntent, EventIntent, IntentMap } from './schema/intents.js';
+import { changeIntents, type CommandIntent, type EventIntent, type IntentMap } from './schema/intents.js';
 import type { AnyObjectSchema, Infer, InferInput } from './schema/description.js';
 import {
   type Since,
@@ -35,7 +35,7 @@ import {
 import { businessIdClaim, businessIdClaimIntents } from './values/business-id-claim.js';
 import { catchUp, catchUpIntents } from './values/catch-up.js';
 import { checkpoint, checkpointIntents } from './values/checkpoint.js';
-import { clusterVariable, clusterVariableIntents } from './values/cluster-variable.js';
+import { clusterVariable } from './values/cluster-variable.js';
 import { clock, clockIntents } from './values/clock.js';
 import { commandDistribution, commandDistributionIntents } from './values/command-distribution.js';
 import {
@@ -55,12 +55,7 @@ import { deploymentDistribution, deploymentDistributionIntents } from './values/
 import { error, errorIntents } from './values/error.js';
 import { escalation, escalationIntents } from './values/escalation.js';
 import { form, formIntents } from './values/form.js';
-import {
-  globalListener,
-  globalListenerBatch,
-  globalListenerBatchIntents,
-  globalListenerIntents,
-} from './values/global-listener.js';
+import { globalListener, globalListenerBatch, globalListenerBatchIntents } from './values/global-listener.js';
 import { groupNames, groupNamesIntents } from './values/group-names.js';
 import { history, historyIntents } from './values/history.js';
 import { historyDeletion, historyDeletionIntents } from './values/history-deletion.js';
@@ -68,7 +63,6 @@ import {
   authorization,
   containerIntents,
   group,
-  identityIntents,
   mappingRule,
   role,
   tenant,
@@ -452,7 +446,7 @@ export const VALUE_TYPES = {
   GLOBAL_LISTENER: {
     id: 68,
     value: globalListener,
-    intents: globalListenerIntents,
+    intents: changeIntents,
     since: SINCE_8_9,
     owner: 'none',
     consumers: ['read model'],
@@ -564,7 +558,7 @@ export const VALUE_TYPES = {
   CLUSTER_VARIABLE: {
     id: 61,
     value: clusterVariable,
-    intents: clusterVariableIntents,
+    intents: changeIntents,
     since: SINCE_8_9,
     owner: 'none',
     consumers: ['read model'],
@@ -580,7 +574,7 @@ export const VALUE_TYPES = {
   AUTHORIZATION: {
     id: 43,
     value: authorization,
-    intents: identityIntents,
+    intents: changeIntents,
     since: SINCE_8_9,
     owner: 'none',
     consumers: [],
@@ -604,7 +598,7 @@ export const VALUE_TYPES = {
   MAPPING_RULE: {
     id: 47,
     value: mappingRule,
-    intents: identityIntents,
+    intents: changeIntents,
     since: SINCE_8_9,
     owner: 'none',
     consumers: [],

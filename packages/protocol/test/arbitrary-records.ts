@@ -1,5 +1,5 @@
 /** Arbitrary values and records, made from the descriptions. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { JsonDocument } from '../src/json-text.js';
 import { keyFromInt64, makeKey, NO_KEY } from '../src/key.js';
 import { MAX_KEY_COUNTER, MAX_PARTITIONS } from '../src/limits.js';

@@ -1,5 +1,5 @@
 // Values behind a comma are skipped by a regular expression if they look canonical. Behind a space they are read one by one.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { canonicalJson } from '../src/canonical-json.js';
@@ -19,12 +19,12 @@ const scalar = fc.oneof(
 propertyTest(
   'gives compact JSON the same canonical form as JSON with spaces',
   { quick: 300, full: 3_000 },
-  (numRuns) => {
+  async (numRuns) => {
     const read = (text: string) => {
       const result = canonicalJson(text);
       return result.kind === 'value' ? result.text : result.kind;
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(scalar, { minLength: 1, maxLength: 2 }), (values) => {
         const items = ['1', ...values];
         const members = items.map((value, index) => `"n${index}":${value}`);

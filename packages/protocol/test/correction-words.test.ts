@@ -25,7 +25,7 @@ it.each([
   [{ kind: 'MISSING_STEP', stepId: 'pay' }, "The element 'pay' or its definition is gone"],
   [
     { kind: 'TOO_MANY_SCOPES' },
-    'Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or refresh no copies',
+    'Too many elements are running to refresh all their copies. Edit the variables of a smaller scope, or leave the copies as they are',
   ],
   [
     { kind: 'RECOMPUTED_COPY', stepId: 'pay', name: 'page', sources: [] },
@@ -37,20 +37,31 @@ it.each([
 
 it.each([
   ['COPY', 2, "'e' (2 instances) keeps the old value in its copy 'v'"],
-  [
-    'CALLED_PROCESS',
-    1,
-    "The called process 'e' keeps the old value in 'v', and may write it back when it ends",
-  ],
+  ['CALLED_PROCESS', 1, "The called process 'e' keeps the old value in 'v'"],
   ['SOURCE', 1, "'e' keeps the old value in 'v', of which only a copy is changed"],
   ['CALLER', 1, "The process that has called 'e' keeps the old value of 'v', because you may not update it"],
   ['JOB', 1, "A worker has already activated the job of 'e', with the old value of 'v'"],
   ['SUBSCRIPTION', 1, "'e' still waits with the old v. A modification that restarts its step renews it"],
   ['PROPERTY', 1, "'e' keeps the old v. A modification that restarts the step renews it"],
-  ['LOOP', 1, "The loop 'e' keeps the number or the values of the items that it has read from 'v'"],
+  ['LOOP', 1, "The loop 'e' keeps the old values of the items that it has read from 'v'"],
   ['RESULT', 1, "'e' may have computed 'v' from the old value, and does not compute it again"],
 ])('says what a kept %s means', (kind, count, text) => {
   expect(formatKeptValue({ kind, name: 'v', elementId: 'e', count })).toBe(text);
+});
+
+it('says that a called process may write a value back only if its caller takes it', () => {
+  const kept = { kind: 'CALLED_PROCESS', name: 'v', elementId: 'e', count: 1, isReturned: true };
+  expect(formatKeptValue(kept)).toMatch(/, and may write it back when it ends$/);
+});
+
+it('words the rejection and the warning of a leader that runs 1.7', () => {
+  const rows = { problem: 'NOT_TAKEN', names: ['v[3]'], count: 1 };
+  expect(
+    formatCorrectionReason({ kind: 'KEPT_LOOP_ITEM', stepId: 'e', name: 'item', rows: [rows] }),
+  ).toContain("While the loop 'e' runs, its list must keep its length and its order. Edit a row by its path");
+  expect(formatKeptValue({ kind: 'LOOP', name: 'v', elementId: 'e', count: 1, rows })).toBe(
+    "The loop 'e' will have a problem with v[3] (NOT_TAKEN)",
+  );
 });
 
 it('sends a person who may not modify the instance to an operator', () => {

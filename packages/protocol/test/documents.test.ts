@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { canonicalJson } from '../src/canonical-json.js';
 import { documentEntries, documentFromEntries, parseDocument } from '../src/documents.js';
@@ -165,8 +165,8 @@ describe('numbers', () => {
     expect(javaDoubleText(value)).toBe(text);
   });
 
-  test('the text of a float reads back as the same float', () => {
-    fc.assert(
+  test('the text of a float reads back as the same float', async () => {
+    await fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
         expect(Number(javaDoubleText(value))).toBe(value);
       }),
@@ -205,8 +205,8 @@ describe('properties', () => {
   // JavaScript prints large floats like integers; those are out of range here.
   const value = fc.jsonValue().filter((item) => canonicalJson(JSON.stringify(item)).kind === 'value');
 
-  test('canonical text means the same and is its own canonical text', { tags: 'long' }, () => {
-    fc.assert(
+  test('canonical text means the same and is its own canonical text', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string({ unit: 'binary' }), value), fc.nat(3), (object, indentation) => {
         const document = documentOf(JSON.stringify(object, undefined, indentation));
         expect(JSON.parse(document)).toEqual(JSON.parse(JSON.stringify(object)));
@@ -215,8 +215,8 @@ describe('properties', () => {
     );
   });
 
-  test('arbitrary text is accepted or refused, and nothing else', () => {
-    fc.assert(
+  test('arbitrary text is accepted or refused, and nothing else', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'{}[]",:\'\\u0123eE+-.ntrfalse \n') }), (text) => {
         const parsed = parseDocument(text);
         if (parsed.ok) expect(() => JSON.parse(parsed.document) as unknown).not.toThrow();
@@ -225,16 +225,16 @@ describe('properties', () => {
     );
   });
 
-  test('what the standard accepts as an object is accepted', () => {
-    fc.assert(
+  test('what the standard accepts as an object is accepted', async () => {
+    await fc.assert(
       fc.property(fc.json(), (text) => {
         expect(['value', 'integerOutOfRange']).toContain(canonicalJson(text).kind);
       }),
     );
   });
 
-  test('a document is the sum of its entries', { tags: 'long' }, () => {
-    fc.assert(
+  test('a document is the sum of its entries', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.string({ unit: 'binary' }), value)), (variables) => {
         const entries = variables.map(([name, item]): [string, JsonText] => {
           const result = canonicalJson(JSON.stringify(item));
@@ -246,8 +246,8 @@ describe('properties', () => {
     );
   });
 
-  test('the JSON text of a string reads back as the string', { tags: 'long' }, () => {
-    fc.assert(
+  test('the JSON text of a string reads back as the string', { tags: 'long' }, async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         expect(JSON.parse(jsonString(text))).toBe(text);
       }),

@@ -1,5 +1,5 @@
 // An object with more than 30 fields has several masks.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { BatchReader } from '../src/codec/batch-reader.js';
@@ -27,7 +27,7 @@ function bytesOf(schema, fields: object): Uint8Array {
 
 tableTest([29, 30, 31, 60, 61, 100])(
   'an object of %i fields is read, skipped and copied as JSON',
-  (length) => {
+  async (length) => {
     const schemas = [
       schemaOf(length),
       schemaOf(length, () => false),
@@ -37,7 +37,7 @@ tableTest([29, 30, 31, 60, 61, 100])(
       fc.nat(length - 1).map((index) => `f${index}`),
       fc.integer(),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...schemas), setFields, (schema, fields) => {
         const value = schema.create(fields);
         const [read, skipped, copied] = [1, 2, 3].map(() => new BatchReader(bytesOf(schema, fields)));

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { canonicalJson, keyToText, membersOf, messagePackToJson, readForeignRecord } from '../src/index.js';
+import { canonicalJson, keyToText, membersOf, readForeignRecord } from '../src/index.js';
+import { messagePackToJson } from '../src/message-pack-json.js';
 
 const read = (valueType: string, intent: string, rest: string) =>
   readForeignRecord(

@@ -1,5 +1,5 @@
 // The variables of activated and yielded jobs refer to earlier records, and a reader puts the values back (ADR 244).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { propertyTest, tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { documentEntries, documentFromEntries } from '../src/documents.js';
@@ -90,9 +90,9 @@ const arbitraryLog = fc.array(arbitraryStep, { minLength: 20, maxLength: 60 }).m
 propertyTest(
   'a reader gets what the writer was given, also when it begins at the base that another reader names',
   { quick: 20, full: 200 },
-  (numRuns) => {
+  async (numRuns) => {
     let omitted = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryLog, fc.nat(), (log, at) => {
         expect(log.readFrom(1)).toEqual(log.whole);
         omitted += JSON.stringify(log.whole).length - JSON.stringify(log.stored).length;
@@ -112,8 +112,8 @@ propertyTest(
 propertyTest(
   'a reader that lacks any records leaves variables out and counts them, but never gives another value',
   { quick: 20, full: 200 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(arbitraryLog, fc.nat(30), fc.nat(10), (log, gapStart, gapLength) => {
         const reader = new JobVariableReader();
         let lacking = 0;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { JsonList, type JsonText } from '../src/index.js';
@@ -10,8 +10,8 @@ describe('JsonList', () => {
   propertyTest(
     'is the list of its items, whatever was replaced or appended, and leaves the original as it was',
     { quick: 10, full: 100 },
-    (numRuns) => {
-      fc.assert(
+    async (numRuns) => {
+      await fc.assert(
         fc.property(
           fc.integer({ min: 0, max: 200 }),
           fc.array(fc.tuple(fc.nat(), fc.jsonValue())),

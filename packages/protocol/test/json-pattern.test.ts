@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { JsonPattern } from '../src/codec/json-pattern.js';
@@ -26,8 +26,8 @@ const arbitraryKey = fc.oneof(
 propertyTest(
   'whatever was written before, the JSON has the integers that were set last',
   { quick: 30, full: 300 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(arbitraryInteger, arbitraryKey), { minLength: 2 }), (steps) => {
         const pattern = new JsonPattern(['{"ü":', ',"key":', '}']);
         for (const [integer, key] of steps) {

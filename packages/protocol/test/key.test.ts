@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   counterOfKey,
@@ -29,8 +29,8 @@ test.each([
 });
 
 describe('every partition', () => {
-  test.each(Array.from({ length: MAX_PARTITIONS }, (_, index) => index + 1))('%i', (partitionId) => {
-    fc.assert(
+  test.each(Array.from({ length: MAX_PARTITIONS }, (_, index) => index + 1))('%i', async (partitionId) => {
+    await fc.assert(
       fc.property(counter, (keyCounter) => {
         const key = makeKey(partitionId, keyCounter);
         const int64 = (BigInt(partitionId) << 51n) + BigInt(keyCounter);
@@ -47,8 +47,8 @@ describe('every partition', () => {
   });
 });
 
-test('keys of a partition order like their counters', () => {
-  fc.assert(
+test('keys of a partition order like their counters', async () => {
+  await fc.assert(
     fc.property(partition, counter, counter, (partitionId, a, b) => {
       expect(makeKey(partitionId, a) < makeKey(partitionId, b)).toBe(a < b);
     }),

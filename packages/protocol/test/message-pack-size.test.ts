@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { canonicalJson } from '../src/canonical-json.js';
@@ -69,25 +69,29 @@ describe('the MessagePack size of canonical JSON text', () => {
   );
 });
 
-it('the UTF-8 size of a text is what an encoder needs', () => {
-  fc.assert(
+it('the UTF-8 size of a text is what an encoder needs', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), (text) => {
       expect(utf8Size(text)).toBe(new TextEncoder().encode(text).length);
     }),
   );
 });
 
-propertyTest('the estimate of a record is never below its size', { quick: 50, full: 500 }, (numRuns) => {
-  fc.assert(
-    fc.property(arbitraryRecord, (record) => {
-      expect(estimateRecordSize(record)).toBeGreaterThanOrEqual(measureRecordSize(record));
-    }),
-    { numRuns },
-  );
-});
+propertyTest(
+  'the estimate of a record is never below its size',
+  { quick: 50, full: 500 },
+  async (numRuns) => {
+    await fc.assert(
+      fc.property(arbitraryRecord, (record) => {
+        expect(estimateRecordSize(record)).toBeGreaterThanOrEqual(measureRecordSize(record));
+      }),
+      { numRuns },
+    );
+  },
+);
 
-it('JSON text takes at most three bytes per character, which the estimate relies on', () => {
-  fc.assert(
+it('JSON text takes at most three bytes per character, which the estimate relies on', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), (value) => {
       const result = canonicalJson(JSON.stringify([value]));
       fc.pre(result.kind === 'value');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { BatchReader } from '../src/codec/batch-reader.js';
@@ -50,9 +50,9 @@ describe('round trip', () => {
   propertyTest(
     'what is decoded is what was encoded, for every value type',
     { quick: 100, full: 1_000 },
-    (numRuns) => {
+    async (numRuns) => {
       const writer = new BatchWriter();
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(arbitraryRecord, { maxLength: 6 }), (records) => {
           expect(decode(encode(records, writer))).toStrictEqual(records);
         }),
@@ -89,25 +89,29 @@ describe('damaged bytes', () => {
     }
   });
 
-  propertyTest('any bytes end in records or in a decode error', { quick: 100, full: 1_000 }, (numRuns) => {
-    fc.assert(
-      fc.property(
-        fc.array(arbitraryRecord, { minLength: 1, maxLength: 3 }),
-        fc.nat(),
-        fc.nat(255),
-        (records, at, byte) => {
-          const bytes = encode(records);
-          bytes[at % bytes.length] = byte;
-          try {
-            decode(bytes);
-          } catch (error) {
-            expect(error).toBeInstanceOf(DecodeError);
-          }
-        },
-      ),
-      { numRuns },
-    );
-  });
+  propertyTest(
+    'any bytes end in records or in a decode error',
+    { quick: 100, full: 1_000 },
+    async (numRuns) => {
+      await fc.assert(
+        fc.property(
+          fc.array(arbitraryRecord, { minLength: 1, maxLength: 3 }),
+          fc.nat(),
+          fc.nat(255),
+          (records, at, byte) => {
+            const bytes = encode(records);
+            bytes[at % bytes.length] = byte;
+            try {
+              decode(bytes);
+            } catch (error) {
+              expect(error).toBeInstanceOf(DecodeError);
+            }
+          },
+        ),
+        { numRuns },
+      );
+    },
+  );
 
   test('a list that claims more elements than there are bytes is an error, not a long wait', () => {
     const schema = object((field) => ({ keys: field.keys() }));

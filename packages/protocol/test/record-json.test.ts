@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { base64 } from '../src/base64.js';
@@ -216,8 +216,8 @@ describe('the envelope', () => {
     expect(authorizations('client')).toEqual({ authorized_tenants, authorized_client_id: 'm"ia' });
   });
 
-  propertyTest('is valid JSON for every record', { quick: 50, full: 500 }, (numRuns) => {
-    fc.assert(
+  propertyTest('is valid JSON for every record', { quick: 50, full: 500 }, async (numRuns) => {
+    await fc.assert(
       fc.property(arbitraryRecord, (arbitrary) => {
         const json = JSON.parse(recordToJson(arbitrary)) as { valueType: unknown; intent: unknown };
         expect([json.valueType, json.intent]).toEqual([arbitrary.valueType, arbitrary.intent]);
@@ -236,8 +236,8 @@ describe('the envelope', () => {
 propertyTest(
   'base64 is that of RFC 4648, with padding and without line feeds',
   { quick: 10, full: 100 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 5000, size: 'max' }), (bytes) => {
         expect(base64(bytes)).toBe(Buffer.from(bytes).toString('base64'));
       }),

@@ -1,5 +1,5 @@
 // The header of an idempotency key, and the text by which two requests' variables are compared.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { idempotencyHeaderOf, idempotencyKeyIn } from '../src/idempotency-header.js';
 import { withSortedProperties } from '../src/sorted-json.js';
@@ -21,18 +21,18 @@ it.each([
   expect(idempotencyKeyIn(header)).toBe(key);
 });
 
-it('sends every key in a header that HTTP leaves unchanged', () => {
+it('sends every key in a header that HTTP leaves unchanged', async () => {
   const keys = fc.string({ unit: fc.constantFrom(...' a,"\\'), minLength: 1 });
-  fc.assert(fc.property(keys, (key) => idempotencyKeyIn(idempotencyHeaderOf(key).trim()) === key));
+  await fc.assert(fc.property(keys, (key) => idempotencyKeyIn(idempotencyHeaderOf(key).trim()) === key));
 });
 
-it('sorts the properties at every level, and keeps everything else', () => {
+it('sorts the properties at every level, and keeps everything else', async () => {
   expect(withSortedProperties('{"b":[2,{"y":"},","x":{}},[1]],"a":9007199254740993,"\\"":[]}')).toBe(
     '{"\\"":[],"a":9007199254740993,"b":[2,{"x":{},"y":"},"},[1]]}',
   );
   const reversed = (_name, value) =>
     value?.constructor === Object ? Object.fromEntries(Object.entries(value).reverse()) : value;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => {
       const text = JSON.stringify({ value });
       const sorted = withSortedProperties(text);

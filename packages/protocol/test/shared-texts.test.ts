@@ -1,5 +1,5 @@
 // A batch has each long JSON text once, and its readers notice nothing of that (ADR 244).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { BatchReader } from '../src/codec/batch-reader.js';
@@ -64,9 +64,9 @@ const WELL_FORMED = fc.oneof(
   }),
 );
 
-propertyTest('the records are read as they were written', { quick: 20, full: 200 }, (numRuns) => {
+propertyTest('the records are read as they were written', { quick: 20, full: 200 }, async (numRuns) => {
   let shorter = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(WELL_FORMED, (records) => {
       const bytes = encode(records);
       expect(decode(bytes)).toEqual(records);
@@ -80,8 +80,8 @@ propertyTest('the records are read as they were written', { quick: 20, full: 200
 propertyTest(
   'halves of surrogate pairs are read as from a batch that shares nothing',
   { quick: 15, full: 150 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(arbitraryBatch(['a', '€', '😀', '\ud83d', '\ude00']), (records) => {
         expect(decode(encode(records))).toEqual(decode(encode(records, false)));
       }),
@@ -93,8 +93,8 @@ propertyTest(
 propertyTest(
   'the JSON that is written from the bytes is that of the records, in every format',
   { quick: 10, full: 100 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(WELL_FORMED, fc.constantFrom(...RECORD_FORMATS), fc.nat(3), (records, format, skipped) => {
         const demand = new JsonDemand(format);
         for (const record of records.slice(skipped * 4)) demand.add(record);
@@ -113,26 +113,30 @@ propertyTest(
   },
 );
 
-propertyTest('damaged bytes end in records or in a decode error', { quick: 15, full: 150 }, (numRuns) => {
-  fc.assert(
-    fc.property(arbitraryBatch(['a', '€']), fc.nat(), (records, at) => {
-      const demand = new JsonDemand();
-      for (const record of records) demand.add(record);
-      for (const byte of [0, 1, 0x7f, 0x80, 0xff]) {
-        const bytes = encode(records);
-        bytes[bytes.length - 1 - (at % Math.min(bytes.length, 120))] = byte;
-        for (const read of [() => decode(bytes), () => new StoredRecords(bytes, demand)]) {
-          try {
-            read();
-          } catch (error) {
-            expect(error).toBeInstanceOf(DecodeError);
+propertyTest(
+  'damaged bytes end in records or in a decode error',
+  { quick: 15, full: 150 },
+  async (numRuns) => {
+    await fc.assert(
+      fc.property(arbitraryBatch(['a', '€']), fc.nat(), (records, at) => {
+        const demand = new JsonDemand();
+        for (const record of records) demand.add(record);
+        for (const byte of [0, 1, 0x7f, 0x80, 0xff]) {
+          const bytes = encode(records);
+          bytes[bytes.length - 1 - (at % Math.min(bytes.length, 120))] = byte;
+          for (const read of [() => decode(bytes), () => new StoredRecords(bytes, demand)]) {
+            try {
+              read();
+            } catch (error) {
+              expect(error).toBeInstanceOf(DecodeError);
+            }
           }
         }
-      }
-    }),
-    { numRuns },
-  );
-});
+      }),
+      { numRuns },
+    );
+  },
+);
 
 test('a reference beyond its own place, or into a character, is a decode error', () => {
   const read = (...reference: number[]) => {

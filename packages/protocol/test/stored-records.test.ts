@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { BatchWriter } from '../src/codec/batch-writer.js';
@@ -40,9 +40,9 @@ describe('the JSON of stored records', () => {
   test(
     'is that of the decoded ones, for every value type, whatever was asked for before',
     { tags: 'long' },
-    () => {
-      fc.assert(
-        fc.property(arbitraryBatch, fc.infiniteStream(fc.boolean()), (records, wishes) => {
+    async () => {
+      await fc.assert(
+        fc.property(arbitraryBatch, fc.iterator(fc.boolean(), { minLength: Infinity }), (records, wishes) => {
           const demand = demandOf(records.filter(() => wishes.next().value));
           const stored = new StoredRecords(encode(records), demand);
           expect(jsonOf(stored)).toEqual(records.map(recordToJson));
@@ -61,13 +61,13 @@ describe('the JSON of stored records', () => {
     },
   );
 
-  propertyTest('is escaped alike, however long the text is', { quick: 10, full: 100 }, (numRuns) => {
+  propertyTest('is escaped alike, however long the text is', { quick: 10, full: 100 }, async (numRuns) => {
     const special = fc.string({
       unit: fc.constantFrom('a', '"', '\\', '\n', '\u0001', '\u007f', 'é', '€', '\uffff', '😀', '\u{10ffff}'),
       size: 'large',
       maxLength: 20_000,
     });
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryRecord, special, (record, text) => {
         const value = VALUE_TYPES.SIGNAL.value.create({ signalName: text });
         const signal = { ...record, valueType: 'SIGNAL', intent: 'BROADCASTED', value } as AnyRecord;
@@ -80,8 +80,8 @@ describe('the JSON of stored records', () => {
   });
 });
 
-propertyTest('envelopes and values are those of the records', { quick: 30, full: 300 }, (numRuns) => {
-  fc.assert(
+propertyTest('envelopes and values are those of the records', { quick: 30, full: 300 }, async (numRuns) => {
+  await fc.assert(
     fc.property(arbitraryBatch, (records) => {
       const stored = new StoredRecords(encode(records), demandOf(records.slice(1)));
       expect(records.map((_, index) => stored.envelope(index))).toEqual(
@@ -98,8 +98,8 @@ propertyTest('envelopes and values are those of the records', { quick: 30, full:
   );
 });
 
-test('any bytes end in records or in a decode error', { tags: 'long' }, () => {
-  fc.assert(
+test('any bytes end in records or in a decode error', { tags: 'long' }, async () => {
+  await fc.assert(
     fc.property(arbitraryBatch, fc.nat(), fc.nat(255), (records, at, byte) => {
       const bytes = encode(records);
       bytes[at % bytes.length] = byte;
@@ -116,8 +116,8 @@ test('any bytes end in records or in a decode error', { tags: 'long' }, () => {
 propertyTest(
   'whole records are read at once when the batch before was read so, and all answers stay the same',
   { quick: 10, full: 100 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(arbitraryBatch, arbitraryBatch, (before, records) => {
         const demand = new JsonDemand();
         new StoredRecords(encode(before), demand).record(0);

@@ -1,5 +1,5 @@
 // Paths are written as in FEEL, and every path can be written (spec 13 §9.7).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatVariablePath, parseVariablePath, splitAssignment } from '../src/variable-path.js';
 
@@ -23,9 +23,9 @@ it.each([
   expect(parseVariablePath(text).message).toContain(message);
 });
 
-it('reads what it has written, also before an equals sign', () => {
+it('reads what it has written, also before an equals sign', async () => {
   const name = fc.string({ unit: fc.constantFrom(...'a1.[]`= "ü') });
-  fc.assert(
+  await fc.assert(
     fc.property(
       name,
       fc.array(fc.oneof(name, fc.integer({ min: 1, max: 999 }))),

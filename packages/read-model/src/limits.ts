@@ -162,7 +162,7 @@ export const MAX_LOG_PAGES = 4_000;
 export const PAGE_CACHE_KIB = 8_192;
 
 /**
- * The oldest supported version of SQLite, which the Dockerfile also names. Before 3.51.3, two writing connections can corrupt a
+ * The oldest supported version of SQLite. Before 3.51.3, two writing connections can corrupt a
  * database (https://sqlite.org/wal.html#walresetbug). Since 3.53.0, SQLite does not mistake an index entry for corruption when
  * another version has merely rounded its number differently.
  */
@@ -481,6 +481,12 @@ export const BYTES_PER_REMOVED_ROW = 1_000;
  * While records are arriving, the cleanup pauses this long after each step, in ms, so that the records can be written in between.
  */
 export const BUSY_CLEANUP_PAUSE_MS = 200;
+
+/**
+ * While records are arriving, a step removes this fraction of the usual number of rows, plus twice the rows that were written
+ * since the previous step. With the pause above, the fraction takes about a tenth of a core.
+ */
+export const BUSY_REMOVAL_SHARE = 0.05;
 
 /** The number of rows that belong to no instance and that one cleanup step removes from a table. */
 export const ROWS_PER_CLEANUP = 5_000;

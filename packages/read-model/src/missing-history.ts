@@ -1,13 +1,8 @@
 /** The gaps in the history that are reported to operators, in the form that APIs and backups use. */
+import type { MissingHistory } from '@grevy/api';
 import type { Progress } from './progress.js';
 
-/** A period of which a partition lacks some or all history. */
-export interface MissingHistory {
-  readonly partitionId: number;
-  /** The start of the period in ISO 8601, or null if the period reaches back to the beginning. */
-  readonly from: string | null;
-  readonly until: string;
-}
+export type { MissingHistory };
 
 /** Returns the gaps in the history that no operator has accepted as lost. */
 export function missingHistoryOf(progress: readonly Progress[]): readonly MissingHistory[] {

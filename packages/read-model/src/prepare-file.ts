@@ -6,7 +6,6 @@ import { completeDeadlocks } from './entities/deadlocks/restoring.js';
 import type { Progress } from './progress.js';
 import { Projection } from './projection/projection.js';
 import { isDamage, isMarkedDamaged, markDamaged, moveAside } from './storage/damage.js';
-import { closedFilesReleased } from './storage/file-release.js';
 import { makeShrinkable, type RequireSpace } from './storage/free-space.js';
 import { adoptGapsOfOlderReleases } from './storage/history-gaps.js';
 import { forgetIdentity, identityOf } from './storage/identity.js';
@@ -42,7 +41,6 @@ export interface PreparedFile {
  * @throws {ReadModelError} when the file belongs to a newer version, or cannot be read
  */
 export async function prepareFile(file: string, options: FileOptions): Promise<PreparedFile> {
-  await closedFilesReleased();
   const damagedFile = isMarkedDamaged(file) ? moveAside(file, options.runtime.now()) : undefined;
   try {
     return {

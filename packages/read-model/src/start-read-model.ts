@@ -13,7 +13,6 @@ import { prepareFile, type FileOptions } from './prepare-file.js';
 import type { Progress } from './progress.js';
 import { gapsOf, type Gaps } from './restoring/gaps.js';
 import { isMarkedDamaged } from './storage/damage.js';
-import { closedFilesReleased } from './storage/file-release.js';
 import type { ReadModel } from './read-model.js';
 import type { Retention } from './retention/remove-expired.js';
 import { QueryThreadPool } from './thread/query-thread-pool.js';
@@ -165,7 +164,6 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
     },
     async close() {
       await Promise.all([readModel.close(), wholeFile.close()]);
-      await closedFilesReleased();
       await remove?.();
     },
   };

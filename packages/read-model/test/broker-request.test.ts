@@ -1,8 +1,6 @@
 // Brokers of different versions answer each other's queries during a rolling upgrade, and tenants stay apart.
 import { type Access, FULL_ACCESS, listedTenants } from '@grevy/protocol';
-import { expect, it, onTestFinished } from 'vitest';
-import { ENTITIES } from '../src/entities/entities.js';
-import { newer } from '../src/search/field.js';
+import { expect, it } from 'vitest';
 import type { ReadModel } from '../src/read-model.js';
 import { resultOfBrokerResponse, toBrokerRequest } from '../src/requests/broker-request.js';
 import { executeRequest } from '../src/requests/execute-request.js';
@@ -48,22 +46,6 @@ const NARROWED = {
   kind: 'narrowed',
   request: { kind: 'find', entity: 'jobs', key: '7', access: FULL_ACCESS },
 } as const;
-
-it('adds the fields that the rows of an older broker lack, and keeps those of a newer one', () => {
-  const { fields } = ENTITIES.jobs;
-  const { retryDate, isActivated } = fields;
-  Object.assign(fields, { retryDate: newer(retryDate), isActivated: newer(isActivated) });
-  onTestFinished(() => void Object.assign(fields, { retryDate, isActivated }));
-  const items = [{ jobKey: '7' }, { jobKey: '8', isActivated: true }];
-  const search = { kind: 'search', entity: 'jobs', query: QUERY } as const;
-  const unknown = { retryDate: null, isActivated: null };
-  expect(resultOfBrokerResponse(search, { items, totalItems: 2 })).toMatchObject({
-    totalItems: 2,
-    items: [{ ...unknown, jobKey: '7' }, items[1]],
-  });
-  expect(resultOfBrokerResponse(NARROWED.request, {})).toMatchObject(unknown);
-  expect(resultOfBrokerResponse(NARROWED, { result: {} })).toMatchObject(unknown);
-});
 
 it('makes no row of one that a broker has not found', () => {
   expect(resultOfBrokerResponse(NARROWED.request, undefined)).toBeUndefined();

@@ -2,9 +2,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { openFilesIn } from '@grevy/test-support/processes/open-files';
-import { closedFilesReleased, openDatabase } from '../src/index.js';
+import { openDatabase } from '../src/index.js';
 
 describe.runIf(process.platform === 'linux')('the file of a read model', () => {
   let file: string;
@@ -12,28 +12,21 @@ describe.runIf(process.platform === 'linux')('the file of a read model', () => {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-file-release-'));
     file = join(directory, 'read-model.db');
     return () => {
-      vi.restoreAllMocks();
       rmSync(directory, { recursive: true });
     };
   });
 
-  it(
-    'is released on Windows, although a statement of its closed connection is kept',
-    { tags: 'long' },
-    async () => {
-      vi.spyOn(process, 'platform', 'get').mockReturnValue('win32');
-      const database = openDatabase(file);
-      const statement = database.prepare('SELECT count(*) AS count FROM partitions');
-      expect(statement.get()).toEqual({ count: 0 });
-      expect(openFilesIn(file)).toContain(file);
+  it('is released, although a statement of its closed connection is kept', () => {
+    const database = openDatabase(file);
+    const statement = database.prepare('SELECT count(*) AS count FROM partitions');
+    expect(statement.get()).toEqual({ count: 0 });
+    expect(openFilesIn(file)).toContain(file);
 
-      database.close();
-      await closedFilesReleased();
+    database.close();
 
-      expect(openFilesIn(file)).toEqual([]);
-      expect(() => statement.get()).toThrow(/closed|finalized/);
-    },
-  );
+    expect(openFilesIn(file)).toEqual([]);
+    expect(() => statement.get()).toThrow(/closed|finalized/);
+  });
 
   it('does not stay open if it is no database', () => {
     writeFileSync(file, Buffer.alloc(8192, 0xff));

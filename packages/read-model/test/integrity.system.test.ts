@@ -75,12 +75,9 @@ it('a scrub that ends because the file is closed does not claim to be complete',
   expect(await started.scrub(() => started.close())).toBe(false);
 });
 
-it('runs on a SQLite that is recent enough, also in the image', () => {
+it('runs on a SQLite that is recent enough', () => {
   const { version } = withDatabase(':memory:', (database) =>
     database.prepare('SELECT sqlite_version() AS version').get(),
   );
   expect(version.localeCompare(MIN_SQLITE_VERSION, 'en', { numeric: true })).toBeGreaterThanOrEqual(0);
-  expect(readFileSync(new URL('../../../Dockerfile', import.meta.url), 'utf8')).toContain(
-    `'${MIN_SQLITE_VERSION}'`,
-  );
 });

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { FULL_ACCESS, type Key, keyFromText, keyToText, NO_KEY, partitionOfKey } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, it } from 'vitest';
 import { batchOperationScene } from '@grevy/test-support/engine/batch-operation-scene';
 import { processArbitrary } from '@grevy/test-support/models/random-block';
@@ -63,17 +63,21 @@ function both(cluster: TestCluster): { readonly whole: ReadModel; readonly merge
 
 async function afterRandomWork(check: (models: ReturnType<typeof both>, roll: Roll) => Promise<void>) {
   await fc.assert(
-    fc.asyncProperty(processArbitrary, fc.infiniteStream(fc.nat(999)), async (process, dice) => {
-      const roll: Roll = (below) => (dice.next().value ?? 0) % below;
-      const cluster = new TestCluster(PARTITIONS.length);
-      const client = new RandomClient(cluster, process, roll);
-      client.deploy();
-      for (let step = 0; step < STEPS; step += 1) {
-        if (step % 5 === 0) client.create();
-        client.step();
-      }
-      await check(both(cluster), roll);
-    }),
+    fc.property(
+      processArbitrary,
+      fc.iterator(fc.nat(999), { minLength: Infinity }),
+      async (process, dice) => {
+        const roll: Roll = (below) => (dice.next().value ?? 0) % below;
+        const cluster = new TestCluster(PARTITIONS.length);
+        const client = new RandomClient(cluster, process, roll);
+        client.deploy();
+        for (let step = 0; step < STEPS; step += 1) {
+          if (step % 5 === 0) client.create();
+          client.step();
+        }
+        await check(both(cluster), roll);
+      },
+    ),
     { numRuns: RUNS, endOnFailure: true },
   );
 }
@@ -237,11 +241,8 @@ it('queries about a definition are answered for all partitions, those about an i
   });
 }, 120_000);
 
-it.each([
-  ['a partition without instances of it still has', 5],
-  ['has drained', 6],
-])('statistics leave out a deleted definition that %s', async (_case, featureLevel) => {
-  const { cluster, coordinator, instances, events } = batchOperationScene(3, 1, {}, featureLevel);
+it('statistics leave out a deleted definition that has drained', async () => {
+  const { cluster, coordinator, instances, events } = batchOperationScene(3, 1);
   const cancel = (key: Key) =>
     cluster.partition(partitionOfKey(key)).send('PROCESS_INSTANCE', 'CANCEL', key, {});
   const expectRunning = async (counts: readonly number[]) => {

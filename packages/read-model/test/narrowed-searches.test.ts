@@ -1,6 +1,6 @@
 // A search reads only the rows that its period or another selective condition leaves, and every plan gives the same result.
 import { FULL_ACCESS, keyToText, listedTenants, makeKey } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { decodePage } from '../src/search/rows.js';
@@ -172,7 +172,7 @@ it('takes a search for a scan only if nothing narrows it', () => {
 it(
   'finds what a naive evaluation finds, for any combination of conditions',
   { tags: 'long', timeout: 120_000 },
-  () => {
+  async () => {
     const conditions = { ...SELECTIVE, ...TERMS, ...OTHERS };
     const name = fc.constantFrom(...Object.keys(conditions));
     // Without a term, the total could come from the counters, which this history lacks.
@@ -182,7 +182,7 @@ it(
         fc.array(fc.array(name, { minLength: 1, maxLength: 2 }), { maxLength: 2 }),
       )
       .map(([term, others]) => [[term], ...others]);
-    fc.assert(
+    await fc.assert(
       fc.property(
         groups,
         fc.constantFrom(0, 30),

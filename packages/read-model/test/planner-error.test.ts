@@ -1,7 +1,7 @@
 // Filters that name the state several times, inside and outside of an OR, which SQLite's planner can fail to compile.
 import { compared, field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { keyFromText } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Filter, Row } from '../src/query.js';
 import { withoutMultiIndexOr } from '../src/storage/planner-error.js';
@@ -29,7 +29,7 @@ function matches(row: Row, filter: Filter): boolean {
 it.each([
   ['process-instances', 'processDefinitionId', ['order', 'claim']],
   ['element-instances', 'elementId', ['start', 'work']],
-])('finds %s by any combination of states and %s', { tags: 'long' }, (kind, name, values) => {
+])('finds %s by any combination of states and %s', { tags: 'long' }, async (kind, name, values) => {
   const scenario = instancesInEveryState();
   const rows = scenario.search(kind).items;
   const comparison = fc.constantFrom(
@@ -43,7 +43,7 @@ it.each([
   const filters = group('all', fc.oneof(comparison, group('any', group('all', comparison))));
 
   expect(new Set(rows.map(({ state }) => state))).toEqual(new Set(STATES));
-  for (const filter of fc.sample(filters, { numRuns: 500, seed: 1 })) {
+  for (const filter of await fc.sample(filters, { numRuns: 500, seed: 1 })) {
     const expected = rows.filter((row) => matches(row, filter));
     expect(scenario.search(kind, filter).items, JSON.stringify(filter)).toEqual(expected);
   }

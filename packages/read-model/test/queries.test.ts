@@ -232,7 +232,7 @@ describe('the read model says', () => {
     });
     expect(group).toMatchObject({
       elementId: 'charge',
-      cause: 'no … #',
+      cause: "no 'card' #",
       activeIncidents: 1,
       recentIncidents: 1,
       hasOneMessage: true,

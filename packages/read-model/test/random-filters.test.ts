@@ -19,7 +19,7 @@ import { countAll } from '../src/search/total.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
 import { search } from '@grevy/test-support/read-model/search';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 12);
 const STEPS = 40;
@@ -176,9 +176,9 @@ function expectSameInstances(database: Database, records: readonly AnyRecord[], 
 it(
   'finds instances by the variables that they have now or had at their end',
   { timeout: 60_000 + RUNS * 2_000 },
-  () => {
-    fc.assert(
-      fc.property(processArbitrary, fc.infiniteStream(fc.nat(999)), (process, dice) => {
+  async () => {
+    await fc.assert(
+      fc.property(processArbitrary, fc.iterator(fc.nat(999), { minLength: Infinity }), (process, dice) => {
         const roll: Roll = (below) => (dice.next().value ?? 0) % below;
         const cluster = new TestCluster(1);
         const client = new RandomClient(cluster, process, roll);

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { AnyRecord } from '@grevy/protocol';
 import type { EngineState } from '../../engine/src/index.js';
@@ -43,21 +43,25 @@ async function withRandomWork(
   after: () => void,
 ) {
   await fc.assert(
-    fc.asyncProperty(processArbitrary, fc.infiniteStream(fc.nat(999)), async (process, dice) => {
-      const roll: Roll = (below) => (dice.next().value ?? 0) % below;
-      const cluster = new TestCluster(1);
-      const client = new RandomClient(cluster, process, roll);
-      client.deploy();
-      for (let step = 0; step < STEPS; step += 1) {
-        if (step % 15 === 0) client.create();
-        client.step();
-        if (roll(8) === 0) await check(cluster, roll);
-      }
-      await check(cluster, roll);
-      client.finish();
-      await check(cluster, roll);
-      after();
-    }),
+    fc.property(
+      processArbitrary,
+      fc.iterator(fc.nat(999), { minLength: Infinity }),
+      async (process, dice) => {
+        const roll: Roll = (below) => (dice.next().value ?? 0) % below;
+        const cluster = new TestCluster(1);
+        const client = new RandomClient(cluster, process, roll);
+        client.deploy();
+        for (let step = 0; step < STEPS; step += 1) {
+          if (step % 15 === 0) client.create();
+          client.step();
+          if (roll(8) === 0) await check(cluster, roll);
+        }
+        await check(cluster, roll);
+        client.finish();
+        await check(cluster, roll);
+        after();
+      },
+    ),
     { numRuns: RUNS, endOnFailure: true },
   );
 }

@@ -6,6 +6,7 @@ import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { TABLE_RULES } from '../src/entities/table-rules.js';
 import {
   BUSY_CLEANUP_PAUSE_MS,
+  BUSY_REMOVAL_SHARE,
   BYTES_PER_REMOVED_ROW,
   LOAD_WINDOW_MS,
   MAX_REMOVAL_MS,
@@ -144,6 +145,22 @@ it(
     expect(durations.map(removedIn)).toEqual([16, 4, 4, 1, 3, 6, 13, 13]);
   },
 );
+
+it('removes a backlog in small steps while a few records arrive, and at full speed after they have stopped', () => {
+  const orders = withOrders(12);
+  grow(orders, GROWTHS['a large value'], Array(12).fill(0.4 * BUSY_REMOVAL_SHARE));
+  orders.step(-2 * DAY_MS);
+  orders.add(1);
+
+  const busy = [0, 1].map((index) => [orders.step(orders.periodMs + index), orders.left()]);
+  orders.step(orders.periodMs + 2 * LOAD_WINDOW_MS);
+
+  expect(busy).toEqual([
+    [BUSY_CLEANUP_PAUSE_MS, 11],
+    [BUSY_CLEANUP_PAUSE_MS, 9],
+  ]);
+  expect(orders.left()).toBe(0);
+});
 
 it('keeps the free pages that a load will fill, and releases them soon after that load has stopped', () => {
   const { database, step, periodMs } = withOrders(0);

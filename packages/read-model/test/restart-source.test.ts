@@ -164,6 +164,19 @@ describe('a source', { tags: 'long' }, () => {
     expect(elements).toMatchObject(Array(2).fill({ sequenceFlowIds: null, wasTerminating: null }));
   });
 
+  it('has its timers, or else says whether one was rescheduled if an older release has canceled it', () => {
+    const instance = new Case(['intermediateCatchEvent timeDuration=P1D']);
+    const dueDate = Date.parse('2040-01-01');
+    const { key, value } = instance.engine.records.findLast(({ valueType }) => valueType === 'TIMER');
+    instance.send('TIMER', 'RESCHEDULE', key, { ...value, dueDate }, 'ada');
+
+    expect(read(canceled(instance)).elements[1].timers).toMatchObject([{ dueDate, repetitions: 1 }]);
+    expect(read(instance.edit('UPDATE terminatingElements SET timers = NULL')).elements).toMatchObject([
+      { timers: null, wasRescheduled: false },
+      { timers: null, wasRescheduled: true },
+    ]);
+  });
+
   it('was migrated if it has run an element of another version, also without an audit entry', () => {
     const instance = new Case([JOB]);
     instance.command(

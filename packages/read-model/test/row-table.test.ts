@@ -1,6 +1,6 @@
 // Rows are inserted many at a time, and columns that they share are passed once.
 import { makeKey } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { RowTable } from '../src/storage/row-table.js';
@@ -40,8 +40,8 @@ const transaction = fc.record({
 propertyTest(
   'stores new and replaced rows as they are, whichever columns they share',
   { quick: 10, full: 100 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(fc.array(transaction, { maxLength: 5 }), (transactions) => {
         const { table, stored } = newTable();
         const expected = new Map();

@@ -4,7 +4,7 @@
 import { FULL_ACCESS as access, keyToText } from '@grevy/protocol';
 import { compared, field } from '@grevy/test-support/read-model/scenario';
 import { search } from '@grevy/test-support/read-model/search';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ENTITIES } from '../src/entities/entities.js';
 import { MAX_COUNTED_ROWS, MAX_QUICKLY_READ_ROWS } from '../src/limits.js';
@@ -174,13 +174,17 @@ describe.each(Object.entries(SEARCHES))('%s', (entity, { fields, filters }) => {
   it.each(Object.entries(filters))(
     'that are filtered by %s have the pages of a plain sort',
     { timeout: 60_000 * RUNS },
-    (name, [filter, matches]) => {
+    async (name, [filter, matches]) => {
       const rows = history.rowsOf(entity).filter(matches);
       const from = fc.oneof(fc.nat(2 * LIMIT), fc.nat(Math.min(rows.length, MAX_COUNTED_ROWS) - 1));
       // With the same seed, every filter would get the same few orders.
       const seed = (fc.readConfigureGlobal().seed ?? Date.now()) + fc.hash(entity + name);
       for (const sort of sorts) {
-        const cases = fc.sample(fc.tuple(sort, from, fc.boolean()), { numRuns: RUNS, seed, unbiased: true });
+        const cases = await fc.sample(fc.tuple(sort, from, fc.boolean()), {
+          numRuns: RUNS,
+          seed,
+          plugins: [fc.unbiased()],
+        });
         for (const [order, offset, isTotalOptional] of cases)
           expectPages(entity, filter, rows, order, offset, { isTotalOptional });
       }

@@ -31,7 +31,7 @@ it('counts from the second search on, and then shows the exact total', async () 
   const { count, total } = cappedReadModel();
   expect([await total(), count.mock.calls.length]).toEqual([10_000, 0]);
   expect([await total(), count.mock.calls.length]).toEqual([10_000, 1]);
-  await expect.poll(total).toBe(12_345);
+  await expect.poll(() => total()).toBe(12_345);
 });
 
 it('never counts for a caller that only shows the total', async () => {

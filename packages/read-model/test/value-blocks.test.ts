@@ -6,7 +6,7 @@ import { FULL_ACCESS, keyFromText, makeKey } from '@grevy/protocol';
 import { runningState } from '@grevy/test-support/read-model/running-state';
 import { compared, field, Scenario } from '@grevy/test-support/read-model/scenario';
 import { search } from '@grevy/test-support/read-model/search';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { ENTITIES } from '../src/entities/entities.js';
@@ -248,7 +248,7 @@ it(
     });
     const steps = fc.array(step, { minLength: 15, maxLength: 25 });
 
-    const property = fc.asyncProperty(steps, steps, async (earlier, later) => {
+    const property = fc.property(steps, steps, async (earlier, later) => {
       const scenario = new Scenario();
       const { engine } = scenario;
       scenario.deploy(

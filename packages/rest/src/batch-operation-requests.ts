@@ -25,6 +25,7 @@ import type { Call } from './call.js';
 import { entity } from './entity.js';
 import { checkSelection } from './permissions.js';
 import { conflict, Problem } from './problem.js';
+import { withinSnapshot } from './selection-snapshot.js';
 
 type Intent = ControlBatchOperation['intent'];
 
@@ -46,14 +47,22 @@ export async function startBatchOperation(
   plan: BatchOperationPlan,
   {
     filter,
+    snapshot,
     operationReference,
-  }: { readonly filter: Filter; readonly operationReference?: bigint | undefined },
+  }: {
+    readonly filter: Filter;
+    readonly snapshot?: string | undefined;
+    readonly operationReference?: bigint | undefined;
+  },
 ): Promise<BatchOperationCreated> {
   checkSelection(plan.batchOperationType, filter, call);
   const readModel = await call.currentReadModel();
   if (plan.targetProcessDefinitionKey !== undefined)
     await authorizeTarget(plan.targetProcessDefinitionKey, call);
-  const items = selectItems(readModel, plan.batchOperationType, filter, call.access);
+  const items = withinSnapshot(
+    selectItems(readModel, plan.batchOperationType, filter, call.access),
+    snapshot,
+  );
   const created = await call.send(createBatchOperation, { plan, items, operationReference });
   // The operation runs even if the read model does not show it in time, so the caller gets its key in any case.
   await isShownInTime(call, keyToText(created.batchOperationKey), hasWholeSelection(created.itemCount));

@@ -20,7 +20,7 @@ import {
   partitionsInUse,
   withAllPermissions,
 } from '@grevy/protocol';
-import { type ReadModel, untilAborted } from '@grevy/read-model';
+import { type Queries, type ReadModel, untilAborted } from '@grevy/read-model';
 import { withTimeout } from '@grevy/runtime';
 import type { Reservation } from '@grevy/runtime/memory';
 import type { RestResponse } from './response.js';
@@ -253,6 +253,15 @@ export class Call implements Caller {
       onChange: (listener) => readModel.onChange(listener),
       close: () => readModel.close(),
     };
+  }
+
+  /** Runs a query of the read model, by default with the caller's access, after the wait of `readModel`. */
+  async ask<Name extends keyof Queries>(
+    name: Name,
+    query: Queries[Name]['query'],
+    access = this.access,
+  ): Promise<Queries[Name]['result']> {
+    return (await this.readModel()).ask(name, query, access);
   }
 
   /**

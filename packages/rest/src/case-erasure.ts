@@ -81,7 +81,7 @@ export async function planErasure(
     documents: unreferenced.length,
   };
   const kept = { ...keptMessages, documents: otherCount + own.length - unreferenced.length };
-  const linked = await linkedInstancesOf(caseKeys, readModel, call);
+  const linked = await linkedInstancesOf(caseKeys, readModel);
   return { preview: { processInstanceKeys: caseKeys, erased, kept, skipped, linked }, items, documents: own };
 }
 

@@ -4,7 +4,7 @@
  * If that response is outdated, the client receives another event and can reload.
  */
 import type { Change } from '@grevy/api';
-import type { ReadModel } from '@grevy/read-model';
+import { ANY_CHANGE, type ReadModel } from '@grevy/read-model';
 import type { Runtime, Timer } from '@grevy/protocol';
 import type { EventSink } from './response.js';
 import { EVENT_PAUSE_MS, EVENT_SILENCE_MS, MAX_KEYS_OF_EVENT, MAX_UNREAD_EVENT_BYTES } from './limits.js';
@@ -20,12 +20,7 @@ interface Listener {
   isBehind: boolean;
 }
 
-const ANYTHING = JSON.stringify({
-  processInstanceKeys: [],
-  processDefinitionKeys: [],
-  hasAllDefinitions: false,
-  isIncomplete: true,
-});
+const ANYTHING = JSON.stringify(ANY_CHANGE);
 
 export class ChangeNotifications {
   /** Distinguishes this server from other servers, because each numbers its own events. */

@@ -4,6 +4,7 @@
 import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionReplica } from '@grevy/api';
 import type { Bus, ClusterTopology } from '@grevy/protocol';
 import { memberIdsOf } from '@grevy/protocol/outage';
+import { reachabilityProblems } from './reachability-problems.js';
 import type { BrokerReport, ServerProblem, ServerState } from './rest-services.js';
 import { serverProblemsOf } from './server-problems.js';
 
@@ -11,12 +12,13 @@ type ClusterState = Omit<ClusterStatus, 'problems'>;
 
 export async function readClusterStatus(
   bus: Pick<Bus, 'topology'>,
-  server: Pick<ServerState, 'brokers' | 'gatewayProblems'>,
+  server: Pick<ServerState, 'nodeId' | 'brokers' | 'gatewayProblems'>,
 ): Promise<ClusterState & { readonly problems: readonly ServerProblem[] }> {
   const [reports, ofGateway = []] = await Promise.all([server.brokers(), server.gatewayProblems?.()]);
   const cluster = clusterStateOf(bus.topology(), reports);
   const reported = [...reports.flatMap(({ problems }) => problems), ...ofGateway];
-  return { ...cluster, problems: serverProblemsOf(cluster, reported) };
+  const unreachable = reachabilityProblems(cluster.brokers, reports, server.nodeId);
+  return { ...cluster, problems: serverProblemsOf(cluster, reported, unreachable) };
 }
 
 function clusterStateOf(

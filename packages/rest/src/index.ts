@@ -8,7 +8,7 @@ export type {
   ServerState,
 } from './rest-services.js';
 export { readClusterStatus } from './cluster-status.js';
-export { connectorOverviewOf, NOT_RUNNING } from './connectors/connector-overview.js';
+export { connectorOverviewOf } from './connectors/connector-overview.js';
 export { type AddressedTask, TaskReaders } from './people/task-readers.js';
 export type { RestServerSettings } from './http/rest-server.js';
 export type { BrowserSignInSettings } from './sign-in/issuer-sessions.js';

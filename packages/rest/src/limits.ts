@@ -313,3 +313,6 @@ export const MAX_BOUND_MODELS_BYTES = 32 * 1024 * 1024;
  * The maximum number of inputs that the preview of a correction lists for a step. The same limit applies to fields and copies.
  */
 export const MAX_SHOWN_STEP_VALUES = 200;
+
+/** The maximum number of items in the snapshot of a count. So many fit into a request of the default maximum size. */
+export const MAX_SNAPSHOT_ITEMS = 500_000;

@@ -1,12 +1,15 @@
 /** The OpenAPI 3.1 description of a table of operations. */
-import { type Components, type Fields, integer, named, object, type Shape, text } from '@grevy/api';
+import { type Components, type Fields, integer, namedObject, type Shape, text } from '@grevy/api';
 import type { ResponseSpec } from './response.js';
 import type { Operation } from './operation.js';
 
-const problemDetail = named(
-  'ProblemDetail',
-  object({ type: text, title: text, status: integer, detail: text, instance: text }),
-);
+const problemDetail = namedObject('ProblemDetail', {
+  type: text,
+  title: text,
+  status: integer,
+  detail: text,
+  instance: text,
+});
 
 /**
  * Builds the OpenAPI document of the operations.

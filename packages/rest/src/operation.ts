@@ -43,13 +43,18 @@ export interface OperationRequest<P extends string, Q extends Fields, B> {
   readonly body: B;
 }
 
-interface Definition<P extends string, Q extends Fields, B> extends RequiredAccess {
-  readonly method: Method;
+/**
+ * An operation that writes is rejected with `--read-only` and for pages of other origins. By default GET does not write, and
+ * PUT, PATCH and DELETE do. POST also serves searches, so it has no default.
+ */
+type Effect =
+  | { readonly method: Method; readonly writes: boolean }
+  | { readonly method: Exclude<Method, 'POST'>; readonly writes?: never };
+
+export interface Definition<P extends string, Q extends Fields, B> extends RequiredAccess {
   /** The path below `/v2`, with parameters in braces. */
   readonly path: P;
   readonly summary: string;
-  /** Whether the operation changes anything. If so, it is rejected with `--read-only` and for pages of other origins. */
-  readonly writes: boolean;
   /**
    * The required permission, from which the operation's role is derived. A plain permission is checked before `handle` is called.
    * A `perResource` permission is checked by the commands and queries of `handle`, or by its calls of `authorize`.
@@ -111,9 +116,10 @@ export interface Operation {
 }
 
 export function operation<P extends string, B = undefined, Q extends Fields = Readonly<Record<never, never>>>(
-  definition: Definition<P, Q, B>,
+  definition: Effect & Definition<P, Q, B>,
 ): Operation {
-  const { method, path, summary, writes, permission, resourceId, response } = definition;
+  const { method, path, summary, writes = method !== 'GET', permission, resourceId, response } = definition;
+  const required = { ...definition, writes };
   const queryParameters: Fields = definition.query ?? {};
   const body = definition.body ?? (method === 'GET' ? NO_BODY : EMPTY_BODY);
   const clientOptions = clientOptionsOf(method, path);
@@ -169,9 +175,9 @@ export function operation<P extends string, B = undefined, Q extends Fields = Re
       const { audit } = call.services.gateway;
       let reading: Promise<OperationRequest<P, Q, B>> | undefined;
       try {
-        if (resourceId === undefined) checkPermission(definition, call);
+        if (resourceId === undefined) checkPermission(required, call);
         const parts = await (reading = read(request, call));
-        if (resourceId !== undefined) checkPermission(definition, call, resourceId(parts));
+        if (resourceId !== undefined) checkPermission(required, call, resourceId(parts));
         // A request that writes runs to its end even if the client disconnects. A request that only reads is cancelled.
         const served = writes ? call.until(undefined) : call.untilGone();
         if (definition.isShared === true)

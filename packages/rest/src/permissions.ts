@@ -19,6 +19,9 @@ export const READS_DEFINITIONS = perResource('PROCESS_DEFINITION.READ_PROCESS_DE
 export const READS_INSTANCES = perResource('PROCESS_DEFINITION.READ_PROCESS_INSTANCE');
 export const READS_USER_TASKS = perResource('PROCESS_DEFINITION.READ_USER_TASK', 'USER_TASK.READ');
 
+/** The common part of the GET operations whose response depends only on the instances that the caller may read. */
+export const INSTANCE_QUERY = { method: 'GET', permission: READS_INSTANCES, isShared: true } as const;
+
 interface Permitted {
   readonly method: string;
   readonly path: string;

@@ -1,27 +1,20 @@
 /** The REST API of a server: its HTTP listener, and the services that its operations use. */
-import { type GatewayServices, type Logger, reportedVersion, VERSION_8_10 } from '@grevy/gateway';
-import type { Runtime } from '@grevy/protocol';
-import type { ReadModel } from '@grevy/read-model';
+import { VERSION_8_10 } from '@grevy/gateway';
 import { ChangeNotifications } from './change-notifications.js';
-import type { DocumentStores } from './documents/document-stores.js';
 import { RestServer, type RestServerSettings } from './http/rest-server.js';
 import { OPERATIONS } from './operations/operations.js';
 import { ResponseCache } from './response-cache.js';
-import type { RestServices, ServerState } from './rest-services.js';
+import type { RestServices } from './rest-services.js';
 import { type ReadSecret, secretInMemory } from './sign-in/session-secret.js';
 
-export interface RestApiOptions extends RestServerSettings {
-  readonly gateway: GatewayServices;
-  /** The read model, or undefined for a server that only takes commands. */
-  readonly readModel: ReadModel | undefined;
-  readonly listProblems: RestServices['listProblems'];
-  readonly listWorkers: RestServices['listWorkers'];
-  readonly documents: DocumentStores;
+type GivenServices = Pick<
+  RestServices,
+  'gateway' | 'readModel' | 'listProblems' | 'listWorkers' | 'documents' | 'server' | 'runtime' | 'logger'
+>;
+
+export interface RestApiOptions extends RestServerSettings, GivenServices {
   /** Reads the secret of the installation. The default is a random secret. */
   readonly installationSecret?: ReadSecret;
-  readonly server: ServerState;
-  readonly runtime: Runtime;
-  readonly logger: Logger;
 }
 
 export interface RestApi {
@@ -54,26 +47,16 @@ export function openRestApi(options: RestApiOptions): Promise<Pick<RestServer, '
 }
 
 function servicesOf(options: RestApiOptions): RestServices {
-  const { gateway, readModel, server, runtime, logger, isReadOnly } = options;
+  const { readModel, runtime } = options;
   const notifications = readModel === undefined ? undefined : new ChangeNotifications(readModel, runtime);
   return {
-    gateway,
-    readModel,
-    listProblems: options.listProblems,
-    listWorkers: options.listWorkers,
-    documents: options.documents,
+    ...options,
     installationSecret: options.installationSecret ?? secretInMemory(),
     notifications,
     responseCache: notifications && new ResponseCache(notifications, runtime),
-    runtime,
-    server,
-    logger,
-    isReadOnly,
     hasPages: options.pagesDirectory !== undefined,
     hasPlay: options.hasPlay === true,
     listsStartEventsOnce: options.listsStartEventsOnce === true,
-    get apiVersion() {
-      return reportedVersion(options.apiVersion ?? VERSION_8_10, gateway.bus.topology());
-    },
+    apiVersion: options.apiVersion ?? VERSION_8_10,
   };
 }

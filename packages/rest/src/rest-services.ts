@@ -11,6 +11,8 @@ import type { ReadSecret } from './sign-in/session-secret.js';
 
 /** The state of the surrounding server that the API reports. */
 export interface ServerState {
+  /** The broker in this process; undefined if there is none. */
+  readonly nodeId?: number;
   /**
    * Returns the partitions that currently have a leader.
    * @param isFresh whether to query the partitions instead of using their last report
@@ -67,6 +69,8 @@ export interface BrokerReport {
    * still downloading its state cannot send a report of its own.
    */
   readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
+  /** The brokers whose heartbeats this broker receives. A single broker and releases before 2.0 omit them. */
+  readonly heardBrokerIds?: readonly number[] | undefined;
   readonly replicas: readonly {
     readonly partitionId: number;
     readonly health: string;
@@ -95,6 +99,7 @@ export interface PartitionState {
 
 export interface RestServices {
   readonly gateway: GatewayServices;
+  /** The read model, or undefined for a server that only takes commands. */
   readonly readModel: ReadModel | undefined;
   /** The change notifications, or undefined without a read model. */
   readonly notifications: ChangeNotifications | undefined;

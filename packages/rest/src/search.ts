@@ -18,19 +18,18 @@ import { entity } from './entity.js';
 import { type Operation, operation } from './operation.js';
 import { badRequest } from './problem.js';
 
-interface Search {
-  readonly path: string;
-  readonly summary: string;
-  readonly kind: EntityKind;
-  /** Adds further conditions to the request's filter. */
-  readonly narrow?: (filter: Filter, call: Call) => Filter;
-}
-
-/** An operation that searches entities of one kind. */
-export function search({ path, summary, kind, narrow }: Search): Operation {
+/**
+ * Builds the operation that searches entities of one kind.
+ * @param narrow adds further conditions to the request's filter
+ */
+export function search(
+  kind: EntityKind,
+  summary: string,
+  narrow?: (filter: Filter, call: Call) => Filter,
+): Operation {
   return operation({
     method: 'POST',
-    path,
+    path: `/${kind}/search`,
     summary,
     writes: false,
     permission: perResource(permissionToRead(kind)),
@@ -61,7 +60,6 @@ export function get(path: string, summary: string, kind: EntityKind): Operation 
     method: 'GET',
     path,
     summary,
-    writes: false,
     permission: perResource(permissionToRead(kind)),
     isShared: true,
     response: ok(RESOURCES[kind].getResult),

@@ -7,24 +7,28 @@ import type { ServerProblem } from './rest-services.js';
 /**
  * Lists the problems of the cluster's brokers and partitions, the most urgent first.
  * @param reported the problems that the brokers have detected themselves
+ * @param unreachable the problems of brokers that do not respond, and of their links
  */
 export function serverProblemsOf(
   { brokers, partitions }: Pick<ClusterStatus, 'brokers' | 'partitions'>,
   reported: readonly ServerProblem[],
+  unreachable: readonly ServerProblem[] = [],
 ): readonly ServerProblem[] {
   if (brokers.length === 0) {
     const message = `The gateway is not connected to any broker. Either ${NO_BROKER_CAUSES}.`;
     return [{ reason: 'NO_LEADER', subject: '', message }];
   }
-  const isOfHistory = ({ subject }: ServerProblem) => subject === HISTORY_EXPORTER;
+  const isOfExporter = ({ reason, subject }: ServerProblem) =>
+    subject === HISTORY_EXPORTER || reason === 'EXPORTER_STUCK';
   const all = [
     ...leaderProblems(partitions),
+    ...unreachable,
     ...brokers.flatMap((broker) => brokerProblem(broker, partitions) ?? []),
-    // Duplicates are removed below, and the first one wins. A broker's own report about its read model comes first, because it is
-    // more detailed than the state of the read model's exporter.
-    ...reported.filter(isOfHistory),
+    // Duplicates are removed below, and the first one wins. A broker's own report about its read model or another exporter comes
+    // first, because it is more detailed than the exporter's state.
+    ...reported.filter(isOfExporter),
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
-    ...reported.filter((problem) => !isOfHistory(problem)),
+    ...reported.filter((problem) => !isOfExporter(problem)),
   ];
   return all.filter(
     (problem) =>
@@ -49,11 +53,7 @@ function brokerProblem(
   partitions: readonly ClusterPartition[],
 ): ServerProblem | undefined {
   const subject = `broker ${nodeId}`;
-  if (state === 'DOWN') return { reason: 'BROKER_DOWN', subject, message: `Broker ${nodeId} is down.` };
-  if (state === 'NO_RESPONSE') {
-    const message = `Broker ${nodeId} does not report its state. It is overloaded, or cannot be reached.`;
-    return { reason: 'BROKER_DOWN', subject, message };
-  }
+  if (state === 'DOWN' || state === 'NO_RESPONSE') return undefined;
   if (disk !== null && disk.freeBytes < disk.neededBytes) {
     const message = `The disk of ${subject} is full. Its partitions reject commands and fire no timers until there is more free space.`;
     return { reason: 'DISK_FULL', subject, message };

@@ -1,6 +1,6 @@
 // The smaller additions of 8.10 (spec 36 §8), and the responses for what Grevy does not have of it (spec 36 §9).
 import { status } from '@grpc/grpc-js';
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -238,12 +238,8 @@ it.each([
   });
 });
 
-it('reports 8.10 only while every broker can read its records', async () => {
-  const { bus } = server.gateway.services;
+it('reports 8.10', async () => {
   expect((await get('/topology')).body.gatewayVersion).toBe('8.10.0');
-  const upgrading = vi.spyOn(bus, 'topology').mockReturnValue({ ...bus.topology(), lowerFeatureLevel: 4 });
-  onTestFinished(() => upgrading.mockRestore());
-  expect((await get('/topology')).body.gatewayVersion).toBe('8.9.0');
 });
 
 it('tells a malformed key of a decision instance from an unknown one', async () => {

@@ -14,7 +14,7 @@ it.each([
   [{ cookie: 'a=b' }, /^Form /],
   [{ 'grevy-page': 'operate' }, /^Form /],
 ])('asks for a password in a way that suits the headers %j', (headers, challenge) => {
-  expect(challengeOf({ passwordSignIn: {} }, unauthorized, headers)).toMatch(challenge);
+  expect(challengeOf({ passwordSignIn: {}, identity: {} }, unauthorized, headers)).toMatch(challenge);
 });
 
 it('asks for no password after another problem, or if the server takes none', () => {

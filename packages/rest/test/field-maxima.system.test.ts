@@ -8,7 +8,7 @@ import {
   Place,
 } from '@grevy/api';
 import { seededRandom } from '@grevy/runtime';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { bodyOfText } from '../src/http/request-body.js';
 import { CHECK_MODELS_OPERATION } from '../src/mcp/tools/check-models.js';

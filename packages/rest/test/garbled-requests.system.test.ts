@@ -52,8 +52,8 @@ describe.each([
 
   it('may be garbled', async () => {
     const valid = part + FORM_END;
-    for (const body of garbled(valid)) await expectNoFailure(post(path, body, FORM_TYPE));
-    for (const type of garbledHeaders(FORM_TYPE)) await expectNoFailure(post(path, valid, type));
+    for (const body of await garbled(valid)) await expectNoFailure(post(path, body, FORM_TYPE));
+    for (const type of await garbledHeaders(FORM_TYPE)) await expectNoFailure(post(path, valid, type));
     await expectNoFailure(post(path, `${valid}--b\r\n--b\r\n`, FORM_TYPE));
 
     expect((await post(path, valid, FORM_TYPE)).status).toBe(success);
@@ -66,7 +66,8 @@ it.each([
   ['/mcp/cluster', '{"jsonrpc":"2.0","id":1,"method":"ping","params":{"a":[1]}}'],
 ])('the JSON for %s may be garbled', async (path, valid) => {
   const nested = valid.replace(/\[.*\]/, '['.repeat(50_000) + ']'.repeat(50_000));
-  for (const body of [...garbled(valid), nested]) await expectNoFailure(post(path, body, 'application/json'));
+  for (const body of [...(await garbled(valid)), nested])
+    await expectNoFailure(post(path, body, 'application/json'));
 
   expect((await post(path, valid.padEnd(5_000_000), 'application/json')).status).toBe(413);
   expect((await post(path, valid, 'application/json')).status).toBe(200);
@@ -74,15 +75,15 @@ it.each([
 
 describe('garbled credentials open nothing:', () => {
   /** Base64 has several spellings of its last bytes, and decoders skip foreign characters. */
-  const forgeriesOf = (valid: string) => {
+  const forgeriesOf = async (valid: string) => {
     const digits = (text: string) => text.replace(/[^a-z\d]/gi, '');
-    return garbledHeaders(valid).filter((text) => !digits(text).includes(digits(valid).slice(0, -1)));
+    return (await garbledHeaders(valid)).filter((text) => !digits(text).includes(digits(valid).slice(0, -1)));
   };
 
   async function expectOnlyOwnCookies(browser: Browser): Promise<void> {
     expect(browser.cookies.size).toBeGreaterThan(0);
     for (const [name, valid] of browser.cookies) {
-      for (const value of forgeriesOf(valid)) {
+      for (const value of await forgeriesOf(valid)) {
         const forger = new Browser(browser.api);
         forger.cookies.set(name, value);
         expect(await forger.me()).toBe(401);
@@ -107,7 +108,7 @@ describe('garbled credentials open nothing:', () => {
         .status;
     const valid = await issuer.sign({});
 
-    for (const token of forgeriesOf(valid)) expect(await statusWith(token)).toBe(401);
+    for (const token of await forgeriesOf(valid)) expect(await statusWith(token)).toBe(401);
     expect(await statusWith(valid)).toBe(200);
     await browser.signIn();
     await expectOnlyOwnCookies(browser);
@@ -118,13 +119,13 @@ describe('garbled credentials open nothing:', () => {
     const stranger = browser.copy();
     await browser.logIn('demo', 'demo');
 
-    for (const encoded of garbledHeaders(btoa('demo:wrong'))) {
+    for (const encoded of await garbledHeaders(btoa('demo:wrong'))) {
       const { status } = await stranger.fetch('/v2/topology', {
         headers: { authorization: `Basic ${encoded}` },
       });
       expect([401, 429]).toContain(status);
     }
-    for (const body of garbled('username=demo&password=wrong'))
+    for (const body of await garbled('username=demo&password=wrong'))
       expect([400, 401, 413, 429]).toContain(
         (await stranger.fetch('/login', { method: 'POST', body })).status,
       );
@@ -138,7 +139,7 @@ describe('garbled credentials open nothing:', () => {
     );
     const [address, query] = url.split('?');
 
-    for (const forged of forgeriesOf(query))
+    for (const forged of await forgeriesOf(query))
       expect([400, 403, 404, 431]).toContain((await fetch(`${address}?${forged}`)).status);
     expect(await (await fetch(url)).text()).toBe('text');
   });

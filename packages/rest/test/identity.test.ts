@@ -1,4 +1,5 @@
 // Users, groups, roles, tenants, mapping rules and authorizations through the API.
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { verifyPassword } from '../../gateway/src/identity/passwords.js';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Router } from '../src/http/router.js';
@@ -91,6 +92,7 @@ it.each([
   ['roles', ['users', 'clients', 'mapping-rules', 'groups']],
   ['tenants', ['users', 'clients', 'mapping-rules', 'groups', 'roles']],
 ])('adds and removes the members of %s', async (containers, kinds) => {
+  await call('POST', '/users', { username: 'one', password: 's3cret' });
   for (const kind of kinds) {
     const members = `/${containers}/one/${kind}`;
     expect([await statusOf('PUT', `${members}/one`), await statusOf('PUT', `${members}/one`)]).toEqual([
@@ -105,6 +107,10 @@ it.each([
     expect(await statusOf('POST', `/${containers}/none/${kind}/search`)).toBe(404);
   }
   expect(await statusOf('PUT', `/${containers}/one/mapping-rules/none`)).toBe(404);
+  expect(await call('PUT', `/${containers}/one/users/ann,one`)).toMatchObject({
+    status: 404,
+    body: { detail: expect.stringContaining("the user 'ann,one' does not exist") },
+  });
 });
 
 it('checks the owner, the permissions and the uniqueness of an authorization', async () => {
@@ -127,7 +133,8 @@ it('checks the owner, the permissions and the uniqueness of an authorization', a
 
 it('rejects a second mapping rule for the same claim and value', async () => {
   const rule = { mappingRuleId: 'two', name: 'Two', claimName: 'team', claimValue: 'a' };
-  expect(await statusOf('POST', '/mapping-rules', rule)).toBe(409);
+  const { status, body } = await call('POST', '/mapping-rules', rule);
+  expect([status, errorReasonOf(body.detail)?.kind]).toEqual([409, 'CLAIM_TAKEN']);
 });
 
 it('gives a namesake nothing of a deleted group', async () => {
@@ -202,7 +209,10 @@ it('shows a caller only what its permissions or its tenants allow', async () => 
   const tenants = ['a', 'b'].map((id) => ({ id, name: id, description: '' }));
   const secured = await startEmbeddedApi({
     partitionCount: 1,
-    settings: { multiTenancyEnabled: true, identityData: { initialData: { tenants } } },
+    settings: {
+      multiTenancyEnabled: true,
+      identityData: { initialData: { tenants, users: [{ username: 'ann', password: 's3cret' }] } },
+    },
     authenticate: (caller) =>
       caller === 'granted' ? { tenants: [], permissions: granted } : { tenants: ['b'] },
   });

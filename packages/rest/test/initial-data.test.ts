@@ -1,6 +1,5 @@
 // What is deleted of the initial data stays deleted, whichever gateway starts afterwards (ADR 145).
 import { openGateway } from '@grevy/gateway';
-import { upgradeNotFinished } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { startEmbeddedApi, type EmbeddedApi } from '@grevy/test-support/server/embedded-api';
@@ -34,7 +33,7 @@ afterEach(() => api.stop());
 const remove = async (path: string) => expect((await send(api, 'DELETE', path)).status).toBe(204);
 
 /** Starts a gateway with these settings. Resolves to what it has logged, and to the entries that are not built in. */
-async function start(initialData: object, isDuringUpgrade = false) {
+async function start(initialData: object) {
   const lines: string[] = [];
   const write = (_fields: object, message: string) => void lines.push(message);
   const logger = { trace: write, debug: write, info: write, warn: write, error: write };
@@ -43,8 +42,7 @@ async function start(initialData: object, isDuringUpgrade = false) {
     topology: () => shared.topology(),
     onTopologyChange: () => () => undefined,
     onJobsAvailable: () => () => undefined,
-    send: async (request, timeoutMs) =>
-      isDuringUpgrade && request.intent === 'APPLY' ? upgradeNotFinished() : shared.send(request, timeoutMs),
+    send: (request, timeoutMs) => shared.send(request, timeoutMs),
   };
   const gateway = openGateway({
     bus,
@@ -115,14 +113,6 @@ it(
   },
 );
 
-it('brings nothing back during a rolling upgrade', { tags: 'long' }, async () => {
-  expect((await start(INITIAL, true)).entries).toHaveLength(10);
-  await remove('/users/ann');
-  const { entries, lines } = await start(INITIAL, true);
-  expect(entries).not.toContain('ann');
-  expect(lines).toEqual([expect.stringContaining('when every broker is upgraded')]);
-});
-
 const readyRole = (role: string, ...processes: string[]) => ({
   role,
   ownerType: 'CLIENT',
@@ -155,14 +145,6 @@ it(
       .toEqual([claim, 'order: READ_PROCESS_DEFINITION']);
   },
 );
-
-it('gives an older broker the authorizations of ready roles', { tags: 'long' }, async () => {
-  const readyRoles = [readyRole('clerk', 'claim'), readyRole('requester', 'claim')];
-  const older = await start({ readyRoles }, true);
-  expect(onProcesses(older)).toEqual(['claim: READ_PROCESS_DEFINITION CREATE_PROCESS_INSTANCE']);
-  expect(older.roles).toEqual([]);
-  expect((await start({ readyRoles })).roles.map(({ role }) => role)).toEqual(['clerk', 'requester']);
-});
 
 it('leaves a revoked ready role revoked, and says so', async () => {
   const readyRoles = [readyRole('worker', 'claim', 'order')];

@@ -295,7 +295,7 @@ describe('an order with an incident, a user task and a message', () => {
     const [, next] = /new incident (\d+)/.exec(error);
     expect(
       await admin.text('resolveIncident', { incidentKey: next, variables: { kind: 'a' }, scopeId: 'limit' }),
-    ).toBe('Done.');
+    ).toContain('"kind":"REPLACED"');
   });
 
   it('previews edits by path with masks, and applies them with every digit', { tags: 'long' }, async () => {

@@ -2,7 +2,7 @@
 // What the migrations under /grevy and their dry run say about the instances (ADR 135).
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ADMIN, caller, onAll, startAuthorizedApi } from './access/authorized-api.js';
 
 const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
@@ -77,7 +77,7 @@ it('migrates an instance only with a real fingerprint, and reports a timer that 
   expect(await migrate({})).toMatchObject({
     status: 200,
     body: {
-      changedEvents: [
+      keptProperties: [
         {
           elementId: 'wait',
           kept: 'timeDuration P1D',
@@ -100,7 +100,7 @@ it('starts a batch with the findings of a sample, for a caller who may update it
   expect((await to('9223372036854775807')).status).toBe(404);
   expect((await to(plan.targetProcessDefinitionKey)).body).toMatchObject({
     batchOperationType: 'MIGRATE_PROCESS_INSTANCE',
-    changedJobs: [{ elementId: 'pay', kept: 'a', target: 'b', count: 1 }],
+    keptProperties: [{ elementId: 'pay', kept: 'a', target: 'b', count: 1 }],
   });
 });
 
@@ -110,10 +110,64 @@ it('reports a timer that the migration has fired, even if there is no other find
     'overdue',
     'wait: intermediateCatchEvent timeDate=2001-01-01T00:00:00Z',
   );
-  const plan = { targetProcessDefinitionKey, resubscribeElementIds: ['wait'], recreateJobElementIds: [] };
+  const plan = { targetProcessDefinitionKey, resubscribeElementIds: ['wait'] };
 
   expect(await post(`/grevy/process-instances/${key}/migration`, plan)).toMatchObject({
     status: 200,
     body: { keptProperties: [], immediateEvents: [{ elementId: 'wait' }] },
+  });
+});
+
+describe('a conflict that skips work', () => {
+  const steps = (first: string, second: string) =>
+    `${first}: serviceTask type=a\n${second}: serviceTask type=a\ng: ${first} -> ${second}`;
+  const acceptedConflictIds = ['skipped-step:ship'];
+  async function swapped(id: string) {
+    const key = await start(id, steps('pay', 'ship'));
+    const { filter, ...plan } = await planOf(id, steps('ship', 'pay'));
+    return { key, filter, plan };
+  }
+
+  it('rejects one instance and its dry run, unless it is accepted', async () => {
+    const { key, filter, plan } = await swapped('single');
+    const path = `/grevy/process-instances/${key}/migration`;
+    const dryRun = (await post(`${BATCH}-dry-run`, { filter, ...plan })).body;
+
+    expect(dryRun).toMatchObject({ migratable: 0, conflicts: [{ id: 'skipped-step:ship' }] });
+    for (const body of [plan, { ...plan, fingerprint: dryRun.fingerprints[0].fingerprint }])
+      expect(await post(path, body)).toMatchObject({
+        status: 409,
+        body: { detail: expect.stringContaining('skipped-step:ship') },
+      });
+    expect((await post(`${BATCH}-dry-run`, { filter, ...plan, acceptedConflictIds })).body.migratable).toBe(
+      1,
+    );
+    expect((await post(path, { ...plan, acceptedConflictIds })).status).toBe(200);
+  });
+
+  it('fails the item of a batch operation, unless it is accepted', async () => {
+    const { filter, plan } = await swapped('batch');
+    const outcomeOf = async (body: object) => {
+      const { batchOperationKey } = (await post(BATCH, { filter, ...plan, ...body })).body;
+      const item = async () =>
+        (await post('/batch-operation-items/search', { filter: { batchOperationKey } })).body.items[0];
+      await expect.poll(async () => (await item())?.state, { timeout: 30_000 }).toMatch(/FAILED|COMPLETED/);
+      return item();
+    };
+
+    expect(await outcomeOf({})).toMatchObject({
+      state: 'FAILED',
+      errorMessage: expect.stringContaining('skipped-step:ship'),
+    });
+    expect(await outcomeOf({ acceptedConflictIds })).toMatchObject({ state: 'COMPLETED' });
+  });
+
+  it("does not reject Camunda's operation", async () => {
+    const { key, plan } = await swapped('camunda');
+    const mappingInstructions = [{ sourceElementId: 'pay', targetElementId: 'pay' }];
+
+    expect((await post(`/process-instances/${key}/migration`, { ...plan, mappingInstructions })).status).toBe(
+      204,
+    );
   });
 });

@@ -18,6 +18,7 @@ export function mockCall({
     send: vi.fn((_command, request) => send(request)),
     readModel: async () => readModel,
     currentReadModel: async () => readModel,
+    ask: async (name, query) => readModel.ask(name, query, access),
     withAllPermissions: () => ({ ...call, access: FULL_ACCESS }),
     reachedBy: async () => true,
   };

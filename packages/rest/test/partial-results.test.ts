@@ -59,7 +59,7 @@ describe('several queries in one request', () => {
   });
 });
 
-it('lists instances without their outcomes if an older broker lacks that query', async () => {
+it('lists instances without their outcomes if that query fails', async () => {
   const { call } = mockCall({ readModel: { ask: () => Promise.reject(new Error('Unknown query')) } });
   const list = { items: [{ processInstanceKey: '7', state: 'COMPLETED' }] };
   expect(await withOutcomes(list, call)).toEqual(list);

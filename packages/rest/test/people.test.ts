@@ -155,7 +155,10 @@ it(
         })
       ).body;
     await send(open, 'POST', '/groups', { body: { groupId: 'team', name: 'Team' } });
-    for (let count = 0; count < 21; count += 1) await send(open, 'PUT', `/groups/team/users/member${count}`);
+    for (let count = 0; count < 21; count += 1) {
+      await send(open, 'POST', '/users', { body: { username: `member${count}`, password: 'a password' } });
+      await send(open, 'PUT', `/groups/team/users/member${count}`);
+    }
     expect(await search('l')).toEqual({
       items: [
         { type: 'USER', id: 'earlier', name: null, canOpen: null },

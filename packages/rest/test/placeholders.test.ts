@@ -15,7 +15,6 @@ const WHOLE_VALUE = 'The value has just been read in full.';
 const EMPTY_LITERALS = {
   'bound-models.ts': { links: 'A form links to no other file.' },
   'case-erasure.ts': { batchOperationKey: EMPTY_CASE },
-  'change-notifications.ts': { 'processDefinitionKeys processInstanceKeys': NO_RESPONSE },
   'cluster-status.ts': { 'brokers change partitions replicationFactor': EMPTY_CASE },
   'connectors/connector-reports.ts': { size: NO_RESPONSE },
   'deployment-result.ts': {
@@ -29,7 +28,7 @@ const EMPTY_LITERALS = {
   'identity/search-in-memory.ts': { hasMoreTotalItems: EXACT_COUNT },
   'inbox/cases.ts': { text: NO_RESPONSE },
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
-  'inbox/views.ts': { value: NO_RESPONSE },
+  'conditions.ts': { value: NO_RESPONSE },
   'job-activity.ts': { 'rows workers': NO_RESPONSE },
   'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
@@ -50,7 +49,11 @@ const EMPTY_LITERALS = {
   'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
   'process-instances/changed-fields.ts': { isTruncated: 'Only whole values are taken apart.' },
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
-  'process-instances/migration-dry-run.ts': { 'rejections fingerprints': EMPTY_CASE },
+  'process-instances/migration-dry-run.ts': {
+    fingerprints: EMPTY_CASE,
+    'instancesWithUncheckedTokens partlyComparedInstances':
+      'The manual of 1.7 names these counts, but every broker now checks and compares all instances.',
+  },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'process-instances/restart.ts': {
     'differences elementId elementIds isRepeated refusals restartedAs': EMPTY_CASE,

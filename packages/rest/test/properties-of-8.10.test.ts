@@ -1,5 +1,4 @@
 // Responses have the properties that clients of 8.10 require (spec 36 §1). `e2e/clients/python-client-10.test.ts` has such a client.
-import { upgradeNotFinished } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import { orderScene } from './order-scene.js';
 import { send } from '@grevy/test-support/rest/rest-calls';
@@ -21,19 +20,6 @@ it(
     expect((await search('jobs')).items).toMatchObject(jobs);
   },
 );
-
-it('activates jobs without business ids while a broker runs an older version', async () => {
-  const { server, post } = await orderScene({ partitionCount: 1 });
-  await post('/process-instances', { processDefinitionId: 'order', businessId: 'B-1' });
-  const { bus } = server.gateway.services;
-  const sendToBroker = bus.send.bind(bus);
-  vi.spyOn(bus, 'send').mockImplementation((request, timeoutMs) =>
-    request.value.fetchesBusinessIds
-      ? Promise.resolve(upgradeNotFinished())
-      : sendToBroker(request, timeoutMs),
-  );
-  expect((await post('/jobs/activation', ACTIVATION)).body.jobs).toMatchObject([{ businessId: null }]);
-});
 
 it('describes the server and its partitions', { tags: 'long' }, async () => {
   const { server } = await orderScene({ settings: { maxMessageSizeBytes: 1_000_000 } });

@@ -1,7 +1,7 @@
 // A selection means what its writer would expect, or is rejected. Values and terms are generated together with their meaning, so
 // the expected instances follow without reading any text. GREVY_RANDOM_RUNS sets how many terms are tried in each time zone.
 import { filterOf, INSTANCE_TERMS, SearchError } from '@grevy/api/search';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
@@ -55,7 +55,9 @@ const PLACES: Readonly<Record<string, (values: Values) => readonly Scalar[]>> = 
   'items.field': ({ many }) => many,
 };
 
-const CASES = fc.sample(fc.record({ one: stored, many: fc.array(stored, { maxLength: 3 }) }), 80);
+const CASES = await fc.sample(fc.record({ one: stored, many: fc.array(stored, { maxLength: 3 }) }), {
+  numRuns: 80,
+});
 
 /** The moments that a date stands for, by the platform's own rules for the local time zone. */
 function periodOf({ kind, text }: Scalar): readonly [number, number] {
@@ -145,7 +147,7 @@ it.each(['UTC', 'Europe/Berlin', 'Pacific/Kiritimati'])(
       operator: fc.constantFrom('=', '!=', ...Object.keys(SIGNS)),
       operands: fc.array(scalar, { minLength: 1, maxLength: 2 }),
     });
-    const property = fc.asyncProperty(terms, async ({ place, operator, operands: drawn }) => {
+    const property = fc.property(terms, async ({ place, operator, operands: drawn }) => {
       const operands = operator in SIGNS ? drawn.slice(0, 1) : drawn;
       // In the hour that the clocks repeat, a time without an offset is neither before nor after one with an offset.
       fc.pre(!operands.some((each) => hasOffset(each) && /10-26T0[01]/.test(new Date(each.text).toJSON())));
@@ -202,7 +204,7 @@ it.each([
   const count = async (...terms: string[]) =>
     (await post('/process-instances/search', { filter: filterOf([key, ...terms], INSTANCE_TERMS) })).body
       .items.length;
-  await expect.poll(count).toBe(1);
+  await expect.poll(() => count()).toBe(1);
   expect(await count(`var.${name}${comparison}`)).toBe(Number(isMet));
 });
 

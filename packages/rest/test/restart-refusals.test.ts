@@ -1,6 +1,6 @@
 // Why a restart is refused when the history, an older broker or the engine stands in its way (spec 30 §7.6).
 import { GrpcError, RejectionError, StatusCode } from '@grevy/gateway';
-import { FEATURE_LEVELS, keyFromText } from '@grevy/protocol';
+import { keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { linkedKeysOf, linksOf } from '../src/process-instances/restart-links.js';
 import { restart } from '../src/process-instances/restart.js';
@@ -17,22 +17,16 @@ const PLAN = {
   start: { elements: [], startEventVariables: '{}' },
 };
 
-function scene({
-  instance = {},
-  results = {},
-  lowerFeatureLevel = undefined,
-  error = undefined,
-  response = undefined,
-}) {
+function scene({ instance = {}, results = {}, error = undefined, response = undefined }) {
   const byQuery = {
     'restart-links': [{ links: [], completeSinceMs: END_MS }],
-    'restart-source': [{}],
+    'restart-source': [{ details: {} }],
     'definition-resource': { base64: '' },
     ...results,
   };
   return mockCall({
     readModel: { find: async () => ({ ...CANCELED, ...instance }), ask: async (name) => byQuery[name] },
-    gateway: { bus: { topology: () => ({ lowerFeatureLevel }) }, reader: { run: async () => PLAN } },
+    gateway: { bus: { topology: () => undefined }, reader: { run: async () => PLAN } },
     send: async () => response ?? Promise.reject(error),
   });
 }
@@ -43,7 +37,6 @@ async function refusalOf({ call, outcomeOf }) {
 }
 
 it.each([
-  [{ lowerFeatureLevel: FEATURE_LEVELS.GREVY_1_6 - 1 }, /^409 A restart cannot be used while/],
   [{ results: { 'restart-links': [{ links: [], completeSinceMs: END_MS + 1 }] } }, /^INCOMPLETE_HISTORY /],
   [{ results: { 'restart-source': [] } }, /^404 Expected to find a process instance/],
   [{ results: { 'definition-resource': undefined } }, /^VERSION_DELETED /],
@@ -57,7 +50,6 @@ it.each([
 it.each([
   ['NOT_FOUND', 'No definition', /^VERSION_DELETED /],
   ['EXCEEDED_BATCH_RECORD_SIZE', '', /^TOO_LARGE /],
-  ['ALREADY_EXISTS', "'DE02' exists (key 42)", /^BUSINESS_ID_TAKEN \D*$/],
   ['INVALID_ARGUMENT', "The timer 'late' fails", /^REJECTED The timer 'late' fails\.$/],
   ['FORBIDDEN', 'No', /^403 /],
 ])("translates the engine's rejection %s: %s", async (type, reason, refusal) => {
@@ -72,24 +64,17 @@ it.each(['BUSINESS_ID_TAKEN', 'ALREADY_RESTARTED'])(
   },
 );
 
-it.each([FEATURE_LEVELS.GREVY_1_6, FEATURE_LEVELS.GREVY_1_7])(
-  'follows chains of restarts in both directions (level %i)',
-  async (lowerFeatureLevel) => {
-    const all = ['1 2', '2 3', '3 4', '7 8'].map((pair) => ({
-      sourceKey: pair[0],
-      processInstanceKey: pair[2],
-    }));
-    const ask = async (_name, { processInstanceKey, otherKeys }) => {
-      const keys = [processInstanceKey, ...(lowerFeatureLevel === FEATURE_LEVELS.GREVY_1_6 ? [] : otherKeys)];
-      return [{ links: all.filter((link) => Object.values(link).some((key) => keys.includes(key))) }];
-    };
-    expect((await linkedKeysOf(['5', '2'], { ask }, scene({ lowerFeatureLevel }).call)).toSorted()).toEqual([
-      '1',
-      '3',
-      '4',
-    ]);
-  },
-);
+it('follows chains of restarts in both directions', async () => {
+  const all = ['1 2', '2 3', '3 4', '7 8'].map((pair) => ({
+    sourceKey: pair[0],
+    processInstanceKey: pair[2],
+  }));
+  const ask = async (_name, { processInstanceKey, otherKeys }) => {
+    const keys = [processInstanceKey, ...otherKeys];
+    return [{ links: all.filter((link) => Object.values(link).some((key) => keys.includes(key))) }];
+  };
+  expect((await linkedKeysOf(['5', '2'], { ask })).toSorted()).toEqual(['1', '3', '4']);
+});
 
 it.each([
   [new GrpcError(StatusCode.DEADLINE_EXCEEDED, 'Late'), /^504 Late$/],
@@ -98,13 +83,10 @@ it.each([
   expect(await refusalOf(scene({ error }))).toMatch(problem);
 });
 
-it.each([
-  [FEATURE_LEVELS.GREVY_1_6 - 1, null],
-  [FEATURE_LEVELS.GREVY_1_6, '42'],
-])('asks for links only if all brokers have them (level %i)', async (lowerFeatureLevel, restartedAs) => {
+it('gives the links of an instance', async () => {
   const results = { 'restart-links': [{ links: [{ sourceKey: KEY, processInstanceKey: '42' }] }] };
-  expect(await linksOf(KEY, scene({ lowerFeatureLevel, results }).call)).toEqual({
+  expect(await linksOf(KEY, scene({ results }).call)).toEqual({
     restartedFrom: null,
-    restartedAs,
+    restartedAs: '42',
   });
 });

@@ -433,9 +433,8 @@ describe('a restart from the beginning', () => {
 
       expect(await refusalsOf(source)).toEqual(['CORRELATION_KEY_TAKEN']);
       await cancel(successor);
-      expect(kindsOf((await restart(source, { from: 'BEGINNING' })).body.differences)).toContain(
-        'MESSAGE_LOCK',
-      );
+      await restart(source, { from: 'BEGINNING' });
+      expect((await post('/messages/correlation', { name: 'posted', correlationKey: 'k' })).status).toBe(404);
       expect((await activate('posted')).variables).toEqual({ got: 7 });
     },
   );

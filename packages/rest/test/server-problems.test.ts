@@ -65,8 +65,27 @@ it('names a missing leader, a silent broker and one that is down', async () => {
   expect(problemsOf(cluster)).toEqual([
     expect.stringContaining('Partition 1 has no leader'),
     expect.stringContaining('Broker 1 does not report'),
-    'Broker 2 is down.',
+    'Broker 2 is down. The gateway receives no heartbeats from it.',
   ]);
+});
+
+it.each([
+  // Who observes, whom it hears, whom each of those hears, and what it lists.
+  [2, { 0: [0, 2], 1: [1, 2], 2: [0, 1, 2] }, [/^Broker 2 finds that the link between brokers 0 and 1/]],
+  [0, { 0: [0, 2], 2: [0, 1, 2] }, [/^Broker 0 finds that the link between brokers 0 and 1/]],
+  [2, { 0: undefined, 1: [1, 2], 2: [0, 1, 2] }, [/link between brokers 0 and 1/]],
+  [0, { 0: [0, 2], 2: [0, 2] }, [/^Broker 1 is down. Broker 0 receives no/]],
+  [0, { 0: [0] }, [/^Broker 1 .* Broker 0 .* itself be cut off/, /^Broker 2 .* itself be cut off/]],
+  [undefined, { 0: [0, 1, 2], 2: [0, 1, 2] }, [/^The gateway cannot reach broker 1, although/]],
+  [0, { 0: [0, 1, 2], 1: undefined, 2: [0, 1, 2] }, []],
+])('tells a link from a broker that is down: %s hears %j', async (nodeId, heard, expected) => {
+  const ids = Object.keys(heard).map(Number);
+  const members = topology(...ids.map((id) => member(id, id === ids[0])));
+  const brokers = async () => ids.map((id) => ({ ...report(id, 9), heardBrokerIds: heard[id] }));
+
+  const cluster = await readClusterStatus({ topology: () => members }, { nodeId, brokers });
+
+  expect(problemsOf(cluster)).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
 });
 
 it('names a blocked exporter, and the refused records that a former leader keeps', async () => {

@@ -95,10 +95,13 @@ it('serves an RPA script until it is deleted', async () => {
 });
 
 it.each([
-  ['page.html', Buffer.from('<script>alert(1)</script>')],
-  ['logo.png', Buffer.from([0x89, 0x50, 0, 0xff, 0xfe])],
-  ['empty', Buffer.alloc(0)],
-])('gives a worker the linked file %s byte for byte, and never as a page', async (name, content) => {
+  ['page.html', Buffer.from('<script>alert(1)</script>'), '<script>alert(1)</script>'],
+  ['logo.png', Buffer.from([0x89, 0x50, 0, 0xff, 0xfe]), 406],
+  ['latin-1.txt', Buffer.from('Jörg', 'latin1'), 406],
+  ['utf-16.txt', Buffer.from('\ufeffJörg', 'utf16le'), 'Jörg'],
+  ['replaced.txt', Buffer.from('J\ufffdrg'), 'J\ufffdrg'],
+  ['empty', Buffer.alloc(0), ''],
+])('gives a worker the linked file %s byte for byte, and never as a page', async (name, content, asText) => {
   const model = `process mail
     start: startEvent
     write: serviceTask type=write links.file=${name} binding=deployment
@@ -119,8 +122,9 @@ it.each([
 
   expect(Buffer.from(await binary.arrayBuffer())).toEqual(content);
   expect(binary.headers.get('content-type')).toBe('application/octet-stream');
-  expect(text.headers.get('content-type')).toMatch(/^text\/plain/);
-  for (const { headers } of [binary, text]) {
+  expect(text.ok ? await text.text() : text.status).toBe(asText);
+  expect(text.headers.get('content-type')).toMatch(text.ok ? /^text\/plain/ : /^application\/problem/);
+  for (const { headers } of [binary, text].filter(({ ok }) => ok)) {
     expect(headers.get('x-content-type-options')).toBe('nosniff');
     expect(headers.get('content-security-policy')).toContain('sandbox');
   }
@@ -153,3 +157,9 @@ it(
     expect(test).toContain("businessId: 'B-1'");
   },
 );
+
+it('rejects a query that is not UTF-8', async () => {
+  expect((await send(api, 'GET', '/documents/a?storeId=J%F6rg')).body.detail).toBe(
+    'The query is not encoded as UTF-8',
+  );
+});

@@ -260,3 +260,20 @@ it('runs a global listener on every partition until it is deleted', { tags: 'lon
   await vi.waitFor(async () => expect(await statesOfNewTasks()).toEqual(['CREATED', 'CREATED', 'CREATED']));
   expect((await call('GET', '/global-task-listeners/audit')).status).toBe(404);
 });
+
+it('serves the operations of the Java client 8.5 below /v1, and no others', async () => {
+  const { path } = await start('plain', { groups: [], priority: 1, due: null });
+  const statusOf = async (method, at, body?) => {
+    const request = { method, headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) };
+    return (await fetch(`http://${api.restAddress}/v1${at}`, request)).status;
+  };
+
+  expect([
+    await statusOf('POST', `${path}/assignment`, { assignee: 'ann', allowOverride: true, action: null }),
+    await statusOf('DELETE', `${path}/assignee`),
+    await statusOf('PATCH', path, { changeset: { candidateGroups: ['a'] }, action: null }),
+    await statusOf('POST', `${path}/completion`, { variables: {}, action: null }),
+    await statusOf('GET', '/topology'),
+    await statusOf('POST', '/user-tasks/search', {}),
+  ]).toEqual([204, 204, 204, 204, 200, 404]);
+});

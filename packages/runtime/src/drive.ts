@@ -1,4 +1,5 @@
 /** Advances virtual time, and lets promises settle between the callbacks. */
+import { setImmediate as nextLoopTurn } from 'node:timers/promises';
 import type { VirtualRuntime } from './virtual-runtime.js';
 
 /** The number of callbacks between two turns of the event loop. A turn is much more expensive than a callback. */
@@ -17,6 +18,7 @@ export async function drive<T>(runtime: VirtualRuntime, promise: Promise<T>, lim
   settled.catch(() => undefined);
   const endMs = runtime.monotonicMs() + limitMs;
   for (let steps = 1; ; steps += 1) {
+    // A turn of the event loop lets pending file reads and module loads complete.
     await (steps % STEPS_PER_LOOP_TURN === 0 ? nextLoopTurn() : settleMicrotasks());
     if (isSettled) return settled;
     if (!runtime.runNext(endMs - runtime.monotonicMs())) {
@@ -29,12 +31,5 @@ export async function drive<T>(runtime: VirtualRuntime, promise: Promise<T>, lim
 function settleMicrotasks(): Promise<void> {
   return new Promise((resolve) => {
     process.nextTick(resolve);
-  });
-}
-
-/** Resolves after a turn of the event loop, which lets pending file reads and module loads complete. */
-function nextLoopTurn(): Promise<void> {
-  return new Promise((resolve) => {
-    setImmediate(resolve);
   });
 }

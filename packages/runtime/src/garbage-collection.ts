@@ -10,7 +10,7 @@ const FLAGS = [
 ];
 
 /**
- * Makes V8 collect the young generation before it is full. From Node.js 24 on, a high heap limit makes that generation up to four
+ * Makes V8 collect the young generation before it is full. A high heap limit makes that generation up to four
  * times as large, and a running process cannot shrink it. With early collections, most of it is never used, and so takes no
  * physical memory.
  */
@@ -22,10 +22,9 @@ const LARGE_HEAP_BYTES = 2 ** 31;
  * nothing but the server may call it. Call it after the threads have started: once a flag has changed, a new thread has to
  * recompile the modules of Node.js.
  */
-export function tuneGarbageCollection({ execArgv, env, versions } = process): void {
+export function tuneGarbageCollection({ execArgv, env } = process): void {
   const given = [...execArgv, env['NODE_OPTIONS']].join(' ').replaceAll('_', '-');
-  const hasLargeYoungGeneration =
-    Number.parseInt(versions.node) >= 24 && getHeapStatistics().heap_size_limit >= LARGE_HEAP_BYTES;
+  const hasLargeYoungGeneration = getHeapStatistics().heap_size_limit >= LARGE_HEAP_BYTES;
   for (const { setting, unless } of hasLargeYoungGeneration ? [...FLAGS, EARLY_SCAVENGES] : FLAGS) {
     if (!unless.test(given)) setFlagsFromString(setting);
   }

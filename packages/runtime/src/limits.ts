@@ -91,8 +91,8 @@ export const HOUSEKEEPING_BUDGETS = {
   scrub: { share: 0.05, burstMs: 10 },
   erasure: { share: 0.02, burstMs: 1_000 },
   /**
-   * For retention, only the search for expired rows is throttled. The deletions are not, because they have to keep up with any
-   * load.
+   * For retention, only the search for expired rows is throttled. The deletions have their own pace in the read model, because
+   * they have to keep up with any load.
    */
   retention: { share: 0.005, burstMs: 0 },
 } as const;
@@ -162,3 +162,6 @@ export const SECRET_PATTERN_CHARACTERS = 128;
 
 /** The maximum number of cached search patterns for secrets. One secret has up to seven patterns. */
 export const MAX_CACHED_SECRET_PATTERNS = 1536;
+
+/** The pause before a gateway sends a command of its own again, which a partition without a leader or capacity has refused. */
+export const RESEND_PAUSE_MS = 100;

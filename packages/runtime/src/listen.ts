@@ -1,4 +1,5 @@
 /** Binds a server to an address. As in Zeebe, `0.0.0.0` means all addresses of the machine, including IPv6 addresses. */
+import { once } from 'node:events';
 import type { Server } from 'node:net';
 import { messageOf } from '@grevy/protocol/message-of';
 
@@ -12,7 +13,7 @@ const NO_IPV6 = ['EAFNOSUPPORT', 'EADDRNOTAVAIL'];
 
 /**
  * Makes the server listen on an address, and resolves to the bound port.
- * @throws Error that names the address, if it cannot be bound
+ * @throws Error that names the address and has the system's `code`, if it cannot be bound
  */
 export async function listen(server: Server, { host, port }: ListenAddress): Promise<number> {
   try {
@@ -24,19 +25,16 @@ export async function listen(server: Server, { host, port }: ListenAddress): Pro
   } catch (error) {
     const authority = `${host.includes(':') ? `[${host}]` : host}:${port}`;
     const cause = messageOf(error);
-    throw new Error(`Cannot listen on ${authority}: ${cause}`, { cause: error });
+    throw Object.assign(new Error(`Cannot listen on ${authority}: ${cause}`, { cause: error }), {
+      code: codeOf(error),
+    });
   }
 }
 
-function bind(server: Server, address: ListenAddress): Promise<number> {
-  return new Promise((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(address, () => {
-      server.off('error', reject);
-      const bound = server.address();
-      resolve(typeof bound === 'object' && bound !== null ? bound.port : address.port);
-    });
-  });
+async function bind(server: Server, address: ListenAddress): Promise<number> {
+  await once(server.listen(address), 'listening');
+  const bound = server.address();
+  return typeof bound === 'object' && bound !== null ? bound.port : address.port;
 }
 
 function codeOf(error: unknown): string {

@@ -1,5 +1,6 @@
 /** Waits at a gateway with a series of short requests, so that the wait outlasts proxies, restarts and access tokens (ADR 316). */
 import type { Runtime } from '@grevy/protocol';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { LONG_POLL_GRACE_MS, LONG_POLL_RETRY_MS, MAX_LONG_POLL_HOLD_MS } from './limits.js';
 import { sleep } from './sleep.js';
 
@@ -58,6 +59,6 @@ export function isTransient({
   readonly code: string;
   readonly description: string;
 }): boolean {
-  if (code === 'UNAUTHENTICATED') return description.endsWith('of this stream has expired');
+  if (code === 'UNAUTHENTICATED') return errorReasonOf(description)?.kind === 'TOKEN_EXPIRED';
   return ['UNAVAILABLE', 'DEADLINE_EXCEEDED', 'RESOURCE_EXHAUSTED'].includes(code);
 }

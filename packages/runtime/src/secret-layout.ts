@@ -8,7 +8,7 @@
  * A secret therefore counts only if the list of the variables, or of each directory on its path, has its exact name.
  */
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
-import { decodeText, UndecodableText } from './text-file.js';
+import { decodeText } from '@grevy/protocol/text';
 
 const NO_SUCH_FILE: ReadonlySet<unknown> = new Set(['ENOENT', 'EISDIR', 'ENOTDIR', 'ENAMETOOLONG']);
 
@@ -54,7 +54,6 @@ export function secretPathOf(name: string, tenantId: string): readonly string[] 
  */
 export function decodeSecret(file: Uint8Array): string {
   const text = decodeText(file);
-  if (text.includes('\0')) throw new UndecodableText('it has a NUL character. Save it as UTF-8');
   let end = text.length;
   while (text[end - 1] === '\n' || text[end - 1] === '\r') end -= 1;
   return text.slice(0, end);

@@ -9,7 +9,8 @@ export const SYSTEM_RUNTIME: Runtime = {
   monotonicMs: () => performance.now(),
   after(delayMs, callback): Timer {
     if (delayMs > MAX_TIMER_DELAY_MS) return afterLong(delayMs, callback);
-    const timer = setTimeout(callback, delayMs).unref();
+    // A deadline may have passed already, and Node.js prints a warning for a negative delay.
+    const timer = setTimeout(callback, Math.max(0, delayMs)).unref();
     return { cancel: () => clearTimeout(timer) };
   },
   defer(callback) {

@@ -6,22 +6,19 @@ vi.mock('node:v8', () => ({ setFlagsFromString: vi.fn(), getHeapStatistics: vi.f
 
 const GROWTH = '--heap-growing-percent=70';
 const PRETENURING = '--no-allocation-site-pretenuring';
+const SCAVENGES = '--minor-gc-task-trigger=25';
 
 test.each([
-  [{}, [GROWTH, PRETENURING]],
-  [{ execArgv: ['--heap_growing_percent=0'] }, [PRETENURING]],
-  [{ execArgv: ['--allocation-site-pretenuring'] }, [GROWTH]],
-  [{ node: '24.1.0' }, [GROWTH, PRETENURING, '--minor-gc-task-trigger=25']],
-  [{ node: '24.1.0', heapGb: 0.5 }, [GROWTH, PRETENURING]],
-  [{ node: '24.1.0', env: { NODE_OPTIONS: '--max-semi-space-size=16' } }, [GROWTH, PRETENURING]],
-])(
-  'given a process with %j, then it sets %j',
-  ({ execArgv = [], env = {}, node = '20.15.0', heapGb = 4 }, expected) => {
-    vi.mocked(setFlagsFromString).mockClear();
-    vi.mocked(getHeapStatistics).mockReturnValue({ heap_size_limit: heapGb * 2 ** 30 });
+  [{}, [GROWTH, PRETENURING, SCAVENGES]],
+  [{ execArgv: ['--heap_growing_percent=0'] }, [PRETENURING, SCAVENGES]],
+  [{ execArgv: ['--allocation-site-pretenuring'] }, [GROWTH, SCAVENGES]],
+  [{ heapGb: 0.5 }, [GROWTH, PRETENURING]],
+  [{ env: { NODE_OPTIONS: '--max-semi-space-size=16' } }, [GROWTH, PRETENURING]],
+])('given a process with %j, then it sets %j', ({ execArgv = [], env = {}, heapGb = 4 }, expected) => {
+  vi.mocked(setFlagsFromString).mockClear();
+  vi.mocked(getHeapStatistics).mockReturnValue({ heap_size_limit: heapGb * 2 ** 30 });
 
-    tuneGarbageCollection({ execArgv, env, versions: { node } });
+  tuneGarbageCollection({ execArgv, env });
 
-    expect(vi.mocked(setFlagsFromString).mock.calls.flat()).toEqual(expected);
-  },
-);
+  expect(vi.mocked(setFlagsFromString).mock.calls.flat()).toEqual(expected);
+});

@@ -1,7 +1,7 @@
 // The parts with which readers keep their memory in proportion to what they have read.
 import { Readable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { MAX_BORROWED_CHUNKS } from '../src/limits.js';
 import { ByteAccumulator, FrameSplitter, holdBack, readAll, RequestSlots } from '../src/memory/index.js';
@@ -49,9 +49,9 @@ describe('an accumulator', () => {
   });
 });
 
-it('a splitter finds the same frames however the bytes are cut', () => {
+it('a splitter finds the same frames however the bytes are cut', async () => {
   const payloads = fc.array(fc.uint8Array({ maxLength: 200, size: 'max' }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(payloads, fc.array(fc.integer({ min: 1, max: 90 }), { minLength: 1 }), (sent, cuts) => {
       const bytes = Buffer.concat(sent.flatMap((payload) => [Buffer.of(0, payload.length), payload]));
       const found: Buffer[] = [];

@@ -53,9 +53,15 @@ it.each([
   ['filename="a; name=b.txt"', 'a; name=b.txt'],
   ['filename="März \\"1\\" %22 100%.pdf"', 'März "1" " 100%.pdf'],
   ['filename="C:\\scans\\a.pdf"', 'C:\\scans\\a.pdf'],
+  [`filename*=ISO-8859-1''M%E4rz`, 'März'],
   [`filename="M_rz"; filename*=UTF-8''M%C3%A4rz`, 'März'],
 ])('reads the file name of %s', async (parameter, fileName) => {
   expect(await partsOf([form([[`name="file"; ${parameter}`, 'x']])])).toEqual([
     { name: 'file', fileName, content: 'x' },
   ]);
+});
+
+it("reads a file name in Latin-1, as Camunda's Java client sends it", async () => {
+  const bytes = Buffer.from(form([['name="file"; filename="März"', 'x']]).toString(), 'latin1');
+  expect(await partsOf([bytes])).toEqual([{ name: 'file', fileName: 'März', content: 'x' }]);
 });

@@ -37,6 +37,7 @@ export async function brokerReport(reporting: ReportingBroker): Promise<BrokerRe
         transfer === undefined ? [] : { nodeId: heartbeat.nodeId, transfer },
       ),
     ),
+    heardBrokerIds: reporting.heartbeats?.().map((heartbeat) => heartbeat.nodeId),
     replicas: broker.partitions.map((partition) => {
       const { health, confirmedPosition, exporting } = partition.status;
       const exporters = exporting.exporters.map((exporter) => ({

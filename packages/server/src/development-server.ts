@@ -35,7 +35,11 @@ export class DevelopmentServer {
     const served: RestApiOptions[] = [];
     // The server gets only one gateway process, because this class could not see the job polls of other gateway processes.
     const gateway = { ...options.gateway, processes: 1 };
-    const running = await startListening({ ...options, gateway }, (api) => served.push(api));
+    // Developers add and drop exporters all the time, and should not have to confirm that.
+    const { partitions } = options.broker ?? {};
+    const exporting = { ...partitions?.exporting, forgetsMissing: true };
+    const broker = { ...options.broker, partitions: { ...partitions, exporting } };
+    const running = await startListening({ ...options, gateway, broker }, (api) => served.push(api));
     const [api] = served;
     if (api?.readModel !== undefined)
       return new DevelopmentServer(running, api, api.readModel, options.rest?.maskedVariables ?? []);
@@ -45,7 +49,8 @@ export class DevelopmentServer {
 
   async deploy(files: DeployResources['files']): Promise<DeploymentValue> {
     const request = { files, tenantId: DEFAULT_TENANT_ID };
-    return (await deployResources.execute(request, OWNER, this.api.gateway)).deployment;
+    const services = { ...this.api.gateway, reader: this.api.gateway.reader.withoutThreads() };
+    return (await deployResources.execute(request, OWNER, services)).deployment;
   }
 
   get instances(): RunningServer {

@@ -3,7 +3,7 @@
  * commands are on disk, as with a separate server.
  */
 import type { BrokerLogger } from '@grevy/broker';
-import type { Logger } from '@grevy/gateway';
+import { type Logger, SILENT } from '@grevy/gateway';
 import { assemble } from './assembly/assemble.js';
 import { EngineBackend } from './assembly/engine-backend.js';
 import { inProcessFrontend } from './assembly/in-process-frontend.js';
@@ -20,12 +20,5 @@ export function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedServer>
   );
 }
 
-const ignore = (): void => undefined;
 const print = (fields: object, message: string): void => console.error(`@grevy/server: ${message}`, fields);
-const ERROR_OUTPUT: Logger & BrokerLogger = {
-  trace: ignore,
-  debug: ignore,
-  info: ignore,
-  warn: print,
-  error: print,
-};
+const ERROR_OUTPUT: Logger & BrokerLogger = { ...SILENT, warn: print, error: print };

@@ -6,7 +6,6 @@ import type { acceptLoss as AcceptLoss } from './cluster/accept-loss.js';
 import type { startStandaloneGateway as StartStandaloneGateway } from './standalone-gateway.js';
 
 export { serverLog } from './logging/server-log.js';
-export { COMPATIBLE_VERSION } from './compatible-version.js';
 export { openToOthers } from './open-to-others.js';
 export type { EmbeddedOptions, EmbeddedServer } from './embedded-options.js';
 export type { RestoreOptions } from './backup/restore-options.js';

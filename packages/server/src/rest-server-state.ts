@@ -22,6 +22,7 @@ export function restServerState(
   runtime: Runtime = SYSTEM_RUNTIME,
 ): ServerState {
   return {
+    nodeId: own.nodeId,
     partitions: (isFresh = false, partitionId?: number) =>
       cluster === undefined
         ? ledPartitions(own.broker, isFresh)

@@ -58,7 +58,7 @@ function serverWith(
 ) {
   const partition = {
     partitionId: 1,
-    status: { confirmedPosition: 0 },
+    status: { confirmedPosition: 0, exporting: { exporters: [] } },
     operate: async () => undefined,
     readLog,
   };

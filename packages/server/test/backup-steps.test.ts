@@ -42,7 +42,14 @@ describe('a broker that leads two of three partitions', () => {
   } = {}) {
     const partitions = [1, 2, 3].map((partitionId) => ({
       partitionId,
-      status: { isFollower: partitionId === 3, confirmedPosition: 2 },
+      status: {
+        isFollower: partitionId === 3,
+        confirmedPosition: 2,
+        exporting: {
+          exporters: [{ id: 'audit', storedPosition: 2 }],
+          missing: [{ id: 'old', storedPosition: 1, isReleased: true }],
+        },
+      },
       operate: vi.fn(async () => {}),
       readLog: () => batches,
     }));
@@ -88,6 +95,10 @@ describe('a broker that leads two of three partitions', () => {
         brokerVersion: '8.9.0',
         partitionsCount: 3,
         routing,
+        exporters: [
+          { id: 'audit', storedPosition: 2, isReleased: false },
+          { id: 'old', storedPosition: 1, isReleased: true },
+        ],
         isScheduled: true,
         state: 'COMPLETED',
         createdAt: expect.any(String),

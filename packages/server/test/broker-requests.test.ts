@@ -3,7 +3,7 @@ import { ClusterError } from '@grevy/cluster/errors';
 import { FULL_ACCESS, makeKey } from '@grevy/protocol';
 import { QueryError, ReadModelError, ReadModelUnavailableError } from '@grevy/read-model';
 import { describe, expect, it, vi } from 'vitest';
-import { NO_READ_MODEL, UNSUPPORTED_REQUEST } from '../src/cluster/broker-request.js';
+import { UNSUPPORTED_REQUEST } from '../src/cluster/broker-request.js';
 import { callBroker } from '../src/cluster/call-broker.js';
 import { clusterReadModel } from '../src/cluster/cluster-read-model.js';
 import { handleRequests } from '../src/cluster/handle-requests.js';
@@ -88,7 +88,7 @@ const failing = (error: Error) => ({ readModel: { ownReadModel: () => Promise.re
 const QUERY = { kind: 'read-model', partitionId: 1 };
 
 it.each([
-  [QUERY, {}, ReadModelUnavailableError, `Broker 0 ${NO_READ_MODEL}`],
+  [QUERY, {}, ReadModelUnavailableError, 'Broker 0 keeps no read model (setting grevy.readModel.enabled)'],
   [{ kind: 'history' }, { readModel: {} }, ReadModelUnavailableError, 'Broker 0 keeps no history'],
   [{ kind: 'history' }, {}, ReadModelUnavailableError, 'Broker 0 keeps no history'],
   [{ kind: 'backup-step' }, { backups() {} }, ReadModelUnavailableError, 'Broker 0 has no backup store'],

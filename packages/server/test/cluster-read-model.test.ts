@@ -2,8 +2,10 @@
 import { PermanentError } from '@grevy/gateway';
 import { ReadModelUnavailableError } from '@grevy/read-model';
 import { expect, test } from 'vitest';
-import { NO_READ_MODEL } from '../src/cluster/broker-request.js';
 import { clusterReadModel } from '../src/cluster/cluster-read-model.js';
+
+/** The response of a broker of version 1.7. */
+const NO_READ_MODEL = 'keeps no read model (setting grevy.readModel.enabled)';
 
 test.each([
   [[NO_READ_MODEL, NO_READ_MODEL], PermanentError],

@@ -181,7 +181,7 @@ it('restores a garbled archive or calls it damaged, and writes nothing outside i
   const valid = await buffer(archiveOf(source, await source.list('entries')));
   const target = { create: (_folder, name) => expect(name).not.toMatch(/[/\\]/) };
 
-  for (const copy of garbled(valid))
+  for (const copy of await garbled(valid))
     await restoreDocuments([copy], target).catch((error: unknown) =>
       expect(error.message).toContain('damaged'),
     );

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { Broker } from '@grevy/broker';
 import { IDENTITY_POLL_MS, MAX_IDENTITY_AGE_MS, openGateway } from '@grevy/gateway';
 import { changeContainer } from '@grevy/gateway/commands/change-identity';
-import { FULL_ACCESS, recordInFormat, upgradeNotFinished, VALUE_TYPES } from '@grevy/protocol';
+import { FULL_ACCESS, recordInFormat, VALUE_TYPES } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { pino } from 'pino';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -97,16 +97,11 @@ it(
   },
 );
 
-it('uses the initial data at a low feature level, and stores it afterwards and again in an emptied cluster', async () => {
+it('stores the initial data, and again in an emptied cluster', async () => {
   const [broker, emptied] = [await startBroker(), await startBroker()];
   onTestFinished(() => Promise.all([broker.close(), emptied.close()]));
   const { link, identity } = gatewayOf(broker, { groups: [group('a')] });
   const stored = async (by: Broker) => (await gatewayOf(by).identity.current()).groups;
-  link.send.mockImplementation(async (request, timeoutMs) =>
-    request.intent === 'QUERY' ? broker.bus.send(request, timeoutMs) : upgradeNotFinished(),
-  );
-  expect((await identity.current()).groups).toMatchObject([{ id: 'a' }]);
-  expect(await stored(broker)).toEqual([]);
   for (const target of [broker, emptied]) {
     link.send.mockImplementation((request, timeoutMs) => target.bus.send(request, timeoutMs));
     await identity.refresh();

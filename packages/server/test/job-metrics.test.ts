@@ -1,5 +1,5 @@
 // The metrics of waiting jobs, from the results of a read model.
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { expect, it } from 'vitest';
 import { MAX_MEASURED_JOB_TYPES } from '../src/limits.js';
 import { registerJobMetrics } from '../src/metrics/job-metrics.js';

@@ -92,9 +92,9 @@ test('the workers of another gateway count from the first survey until that gate
 
 const ROW = { ...JOBS, causeId: 'c', newestMs: 1, deadlineMs: 1 };
 
-const sourcesWith = ({ partitionsCount = 1, lowerFeatureLevel, health, ...readModel }) => ({
+const sourcesWith = ({ partitionsCount = 1, health, ...readModel }) => ({
   readModel: { reached: async () => true, ask: async () => [ROW], ...readModel },
-  bus: { topology: () => ({ partitionsCount, lowerFeatureLevel }) },
+  bus: { topology: () => ({ partitionsCount }) },
   state: { partitions: async () => [{ partitionId: 1, position: 9, health }] },
   survey: { workers: async () => [] },
   clock: { now: () => 5 },
@@ -116,15 +116,6 @@ test.each([
   const kinds = await checkProblems(sourcesWith(fault), ['incidents', 'unserved-jobs', 'deadlines']);
   expect(kinds.map(({ findings }) => findings.length)).toEqual(counts);
   for (const { unchecked } of kinds) expect(unchecked).toEqual(reason && expect.stringContaining(reason));
-});
-
-test('beside a broker of 1.4, only the newer kind is unchecked', async () => {
-  const kinds = await checkProblems(sourcesWith({ lowerFeatureLevel: 9 }), [
-    'incidents',
-    'fast-loops',
-    'growing-backlogs',
-  ]);
-  expect(kinds.map(({ unchecked }) => unchecked?.includes('upgraded'))).toEqual([undefined, true, undefined]);
 });
 
 test('instances that an error of the engine has stopped are listed with a search that finds them', async () => {

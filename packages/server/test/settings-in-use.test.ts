@@ -8,11 +8,13 @@ const DIRECTORY = new URL('../src/configuration/', import.meta.url);
 const COMBINING = ['compatibility.ts', 'authentication-mode.ts', 'job-policies.ts'].map(
   (file) => new URL(`../../configuration/src/${file}`, import.meta.url),
 );
+/** It reads the mirror of `nats-server`, from which no server downloads. */
+const OF_COMMAND_LINE = new URL('../../cli/src/nats/fetch-nats.ts', import.meta.url);
 
 it('has no setting that nobody uses', () => {
   const source = readdirSync(DIRECTORY)
     .map((file) => readFileSync(new URL(file, DIRECTORY), 'utf8'))
-    .concat(COMBINING.map((file) => readFileSync(file, 'utf8')))
+    .concat([...COMBINING, OF_COMMAND_LINE].map((file) => readFileSync(file, 'utf8')))
     .join('\n');
   const isRead = (path: string): boolean => {
     const group = path.slice(0, path.lastIndexOf('.'));

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { SCRUB_PERIOD_MS, Scrubber, withChecksum } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { SCRUB_SAVE_PERIOD_MS } from '../src/limits.js';
 import { scrubbedHistory } from '../src/scrub/scrubbed-history.js';

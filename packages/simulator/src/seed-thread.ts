@@ -2,10 +2,11 @@
 import { parentPort } from 'node:worker_threads';
 import { messageOf } from '@grevy/protocol/message-of';
 import { simulateCluster } from './cluster-simulation.js';
+import { simulateFailovers } from './failovers/failover-simulation.js';
 import { simulateLog } from './log-simulation.js';
 import { simulateScaling } from './scaling/scaling-simulation.js';
 
-export type SimulationName = 'cluster' | 'log' | 'scaling';
+export type SimulationName = 'cluster' | 'failovers' | 'log' | 'scaling';
 
 export interface SeedTask {
   readonly simulation: SimulationName;
@@ -19,6 +20,7 @@ export type SeedOutcome = { readonly seed: number } & (
 
 const SIMULATIONS: Record<SimulationName, (seed: number) => Promise<object>> = {
   cluster: simulateCluster,
+  failovers: simulateFailovers,
   log: simulateLog,
   scaling: simulateScaling,
 };

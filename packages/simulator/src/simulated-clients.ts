@@ -90,7 +90,7 @@ export class SimulatedClients {
   constructor(
     private readonly name: string,
     runtime: Runtime,
-    network: SimulatedNetwork,
+    network: Pick<SimulatedNetwork, 'connect'>,
   ) {
     const process = (this.process = new SimulatedProcess(runtime));
     const { bus } = (this.gateway = clusteredGateway({

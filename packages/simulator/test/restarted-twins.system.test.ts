@@ -1,12 +1,19 @@
-// The law of restarts (spec 30 §7.6): apart from timers that begin again, every job that a restarted case runs more or less often than
+// The law of restarts (spec 30 §7.6): apart from durations that begin again, every job that a restarted case runs more or less often than
 // its twin was under way at the cancellation, or needed an option. A repeated request starts nothing. Two installations get the same
 // requests, and their jobs and the states of their engines are compared. The law for searches is in cli/test/restart.system.test.ts.
 import assert from 'node:assert/strict';
-import { keyFromText, keyToText, partitionOfKey } from '@grevy/protocol';
+import { RESTART_RULES } from '@grevy/engine';
+import {
+  keyFromText,
+  keyToText,
+  partitionOfKey,
+  USER_TASK_JOB_TYPE,
+  userTaskOfHeaders,
+} from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { blockArbitrary, processArbitrary } from '@grevy/test-support/models/random-block';
 import { MESSAGE_NAMES, modelOf, RANDOM_DECISION } from '@grevy/test-support/models/random-process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ADMINISTRATOR, type Product } from '../src/explorer/product.js';
 import { startProduct } from '../src/explorer/product/start-product.js';
@@ -14,16 +21,27 @@ import { startProduct } from '../src/explorer/product/start-product.js';
 const RUNS = Number(process.env['GREVY_RANDOM_RUNS'] ?? 100);
 const STEPS_AFTER_RESTART = 12;
 const KEY_RETENTION_MS = 60_000;
+/** Only a timer that an operator has postponed is due this late. */
+const POSTPONED_MS = Date.parse('2040-01-01');
 
 const nameOfJob = ({ elementId, jobKind, jobListenerEventType, type }) =>
   `${elementId} ${jobKind} ${jobListenerEventType} ${type}`;
+
+/** The fields of a row that a restart has to restore by its own rules. */
+const restoredFields = (table: string, row: object) =>
+  Object.fromEntries(Object.entries(row).filter(([name]) => RESTART_RULES[table][name] === 'restored'));
+
+const attributesOfJob = (state, { key, value }) => ({
+  ...userTaskOfHeaders(value.customHeaders),
+  ...state.userTasks.jobAttributes.get(key),
+});
 
 class Case {
   key = '';
 
   constructor(readonly product: Product) {}
 
-  static async start(model: string): Promise<Case> {
+  static async start(model: string, byMessage: boolean): Promise<Case> {
     const environment = { GREVY_STARTS_IDEMPOTENCYKEYRETENTION: `${KEY_RETENTION_MS}ms` };
     const installation = {
       brokers: 1,
@@ -42,7 +60,11 @@ class Case {
       processDefinitionId: 'random',
       variables: { key: 'k', x: 1, coupon: 'C1', order: { total: 1 } },
     };
-    started.key = (await started.post('/process-instances', {}, body)).body.processInstanceKey;
+    const message = { name: 'start', correlationKey: 'k', variables: body.variables };
+    const response = await started.post(
+      ...(byMessage ? ['/messages/correlation', {}, message] : ['/process-instances', {}, body]),
+    );
+    started.key = response.body.processInstanceKey;
     return started;
   }
 
@@ -85,16 +107,12 @@ class Case {
       .sort((a, b) => JSON.stringify(a.shown).localeCompare(JSON.stringify(b.shown)));
     const actions = [];
     if (incident !== undefined) actions.push({ kind: 'incident', key: keyToText(incident.key), jobKey });
-    else if (job !== undefined) actions.push({ kind: job.value.jobKind, key: jobKey });
+    else if (job !== undefined)
+      actions.push({ kind: job.value.jobKind, key: jobKey, isTask: job.value.type === USER_TASK_JOB_TYPE });
     else if (task?.state === 'CREATED')
-      actions.push({ kind: 'task', key: keyToText(task.value.userTaskKey) });
+      actions.push({ kind: 'task', key: keyToText(task.value.userTaskKey), isTask: true });
     for (const { key, value } of timers)
-      actions.push({
-        kind: 'timer',
-        key: keyToText(key),
-        id: value.targetElementId,
-        left: value.repetitions,
-      });
+      actions.push({ kind: 'timer', key: keyToText(key), dueMs: value.dueDate });
     // A scope that only waits for its end listeners has no content and no events that an interruption could affect.
     const interruptedBy = instance.state === 'ELEMENT_COMPLETING' ? '' : instance.interruptingElementId;
     const shown = {
@@ -111,10 +129,13 @@ class Case {
         instance.takenSequenceFlows.map((each) => `${each.sequenceFlowId} × ${each.count}`).sort(),
       interruptedBy,
       listener: instance.startedListeners,
-      job: job && `${job.value.type} ${job.value.jobListenerEventType}`,
-      task: task && `${task.state} ${task.value.assignee}`,
+      job: job && { type: job.value.type, ...restoredFields('jobs', job.value) },
+      task: task && { state: task.state, ...restoredFields('user-tasks', task.value) },
+      jobTask:
+        job?.value.type === USER_TASK_JOB_TYPE && restoredFields('user-tasks', attributesOfJob(state, job)),
+      lock: state.messageStartEventSubscriptions.locks.get(key)?.correlationKey,
       incident: incident?.value.errorType,
-      timers: timers.map(({ value }) => value.targetElementId),
+      timers: timers.map(({ value }) => restoredFields('timers', value)),
       messages: own(state.processMessageSubscriptions.table)
         .map(({ value }) => `${value.elementId} ${value.correlationKey}`)
         .sort(),
@@ -163,8 +184,27 @@ class Case {
     );
   }
 
+  /** An operator postpones a timer, changes a task or prioritizes a job. */
+  async operate(choice: number, x: number) {
+    const actions = this.tree().actions.filter(({ kind }) =>
+      ['timer', 'task', 'BPMN_ELEMENT'].includes(kind),
+    );
+    if (actions.length === 0) return {};
+    const { kind, key, isTask } = actions[choice % actions.length];
+    const date = `2040-01-0${x + 1}T00:00:00.000Z`;
+    if (kind === 'timer')
+      return this.post('/grevy/timers/{timerKey}/rescheduling', { timerKey: key }, { dueDate: date });
+    if (!isTask) return this.post('/jobs/{jobKey}', { jobKey: key }, { changeset: { priority: x } }, 'PATCH');
+    const path = { userTaskKey: key };
+    if (x === 0) return this.post('/user-tasks/{userTaskKey}/assignee', path, undefined, 'DELETE');
+    if (x === 1) return this.post('/user-tasks/{userTaskKey}/assignment', path, { assignee: 'bob' });
+    const changeset = { candidateGroups: [`group${x}`], priority: choice, dueDate: date, followUpDate: date };
+    return this.post('/user-tasks/{userTaskKey}', path, { changeset }, 'PATCH');
+  }
+
   /** A worker, a person or an event does something. */
   async step([kind, choice, x]: readonly number[]) {
+    if (kind > 12) return this.operate(choice, x);
     if (kind > 9) return this.edit(choice, x);
     const { actions } = this.tree();
     if (kind > 2 && actions.length > 0) return this.act(actions[choice % actions.length], x);
@@ -249,6 +289,15 @@ async function checkRepetition(source: Case, body: object, successor: string) {
 async function restartCompleted(completed: Case): Promise<string> {
   assert.equal((await completed.ofInstance('/grevy/restart', {})).status, 409);
   const body = { from: 'BEGINNING' };
+  // An instance that has continued a canceled one lacks the message with which that one began.
+  if (completed.events('PROCESS_INSTANCE_RESTART', 'LOCK_RESTORED').length > 0) {
+    const { refusals } = (await completed.ofInstance('/grevy/restart-dry-run', body)).body;
+    assert.deepEqual(
+      refusals.map(({ kind }) => kind),
+      ['START_INSTRUCTIONS'],
+    );
+    return 'START_INSTRUCTIONS';
+  }
   await checkRepetition(
     completed,
     body,
@@ -287,7 +336,7 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
       PARTLY_DONE: /"id":"(loop|bounded|adHoc|callActivity|scriptTask|businessRuleTask)/,
       COMPENSATING: /"id":"(handler|intermediateThrowEvent)/,
       IN_TRANSITION:
-        /TERMINATING|"id":"(handler|intermediateCatchEvent)\d+","state":"ELEMENT_(ACTIVATING|COMPLETING)/,
+        /TERMINATING|"id":"(handler|intermediateCatchEvent)\d+","state":"ELEMENT_(ACTIVATING|COMPLETING)|^{"id":"random","state":"ELEMENT_ACTIVATING".*"lock"/,
     };
     for (const { kind, message } of refusals)
       assert.match(stood, causes[kind] ?? /^$/, `${message} ${stood}`);
@@ -314,12 +363,10 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 
   for (const dice of [...after, undefined]) {
     const [expected, found] = [twin.tree(), restarted.tree()];
-    const runs = (tree, id: string) =>
-      tree.actions.reduce((sum, each) => sum + (each.id === id ? each.left : 0), 0);
-    const cycles = differences.filter(({ message }) => message.endsWith('with all its repetitions.'));
-    if (cycles.some(({ elementId }) => runs(found, elementId) > runs(expected, elementId)))
-      return 'began a cycle again';
     assert.deepEqual(found.shown, expected.shown);
+    const dueDates = ({ actions }) => actions.flatMap(({ dueMs }) => dueMs ?? []).sort((a, b) => a - b);
+    for (const [index, dueMs] of dueDates(expected).entries())
+      assert(dueMs < POSTPONED_MS || dueDates(found)[index] === dueMs, 'A postponed timer is due earlier');
     checkJobs(cancelListeners);
     if (dice === undefined || expected.shown === 'ended') break;
     const { status, body } = await twin.step(dice);
@@ -337,7 +384,7 @@ async function compare(twin: Case, restarted: Case, before: number[][], after: n
 }
 
 test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 }, async () => {
-  const dice = fc.noBias(fc.tuple(fc.nat(12), fc.nat(99), fc.nat(5)));
+  const dice = fc.noBias(fc.tuple(fc.nat(16), fc.nat(99), fc.nat(5)));
   const job = { kind: 'job', type: 'serviceTask', mapped: true };
   const task = { kind: 'task', type: 'task' };
   const undoable = (body) => ({ kind: 'compensable', body, handler: job, isThrown: false });
@@ -355,26 +402,27 @@ test('a restarted instance does what its twin does', { timeout: RUNS * 10_000 },
   const outcomes: Record<string, number> = {};
 
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.noBias(processArbitrary),
       fc.noBias(blockArbitrary),
       fc.noBias(earlierWork),
       fc.option(fc.nat(), { nil: undefined, freq: 2 }),
-      fc.array(dice, { maxLength: 12, size: 'max' }),
+      fc.boolean(),
+      fc.array(dice, { maxLength: 16, size: 'max' }),
       fc.array(dice, { minLength: STEPS_AFTER_RESTART, maxLength: STEPS_AFTER_RESTART }),
-      async ({ body, events }, beside, earlier, listenerSeed, before, after) => {
+      async ({ body, events }, beside, earlier, listenerSeed, byMessage, before, after) => {
         // Most blocks pass without waiting, so the last job keeps the instance running.
         const blocks = [...earlier, { kind: 'parallel', branches: [body, beside] }, job, undo, job];
         const model = modelOf({
           body: { kind: 'sequence', blocks },
-          startEvents: [],
+          startEvents: byMessage ? ['message'] : [],
           events,
           listenerSeed,
         }).replace(
           /^process random(?: listeners=(.*))?$/m,
           (_, others) => `process random listeners=${others ? `${others},` : ''}cancel:release`,
         );
-        const cases = [await Case.start(model), await Case.start(model)];
+        const cases = [await Case.start(model, byMessage), await Case.start(model, byMessage)];
         try {
           // A restarted instance can be the source of another restart.
           let outcome = await compare(...cases, before, after.slice(0, 3));

@@ -55,6 +55,11 @@ export class CheckpointStore implements Checkpoints {
   /** The tables that have not been scanned yet. Once none is left, the checkpoint is known to be readable. */
   readonly #unread: Set<string>;
   #header: CheckpointHeader;
+  /**
+   * The transaction that reads the newest checkpoint. It stays open, because beginning one writes to the mapped lock file. On a
+   * file system that accepts no writes, that would block all partitions of this thread.
+   */
+  #newest: Transaction | undefined;
   /** A descriptor of the data file, for reading its size; undefined once the store is closed. */
   #file: number | undefined;
   /** The minimum size of the data file. Only a rewrite shrinks the file, so a smaller file has been truncated. */
@@ -97,7 +102,7 @@ export class CheckpointStore implements Checkpoints {
     mkdirSync(directory, { recursive: true });
     requireReadableDataFile(directory);
     beginFirstReading(directory, mapSizeBytes);
-    [this.#environment, this.#header] = openNewest(directory, mapSizeBytes);
+    [this.#environment, this.#header, this.#newest] = openNewest(directory, mapSizeBytes);
     this.#file = openSync(join(directory, DATA_FILE), 'r');
     this.#leastBytes = this.sizeBytes;
     this.#unread = new Set(this.tables);
@@ -158,7 +163,9 @@ export class CheckpointStore implements Checkpoints {
     };
   }
 
-  #releasePins(): void {
+  #endTransactions(): void {
+    this.#newest?.done();
+    this.#newest = undefined;
     for (const transaction of this.#pins) transaction.done();
     this.#pins.clear();
   }
@@ -170,7 +177,8 @@ export class CheckpointStore implements Checkpoints {
     const sealed = this.#reopeningOnce(() => {
       if (pin !== undefined && !this.#pins.has(pin.transaction))
         throw new CheckpointError(`The checkpoint in ${this.directory} was closed while it was being read`);
-      return guarded(this.directory, () => this.#environment.get(storedKey, pin), table, key);
+      const options = pin ?? (this.#newest && { transaction: this.#newest });
+      return guarded(this.directory, () => this.#environment.get(storedKey, options), table, key);
     });
     if (sealed === undefined) return undefined;
     this.#recentBytes += sealed.length;
@@ -208,7 +216,7 @@ export class CheckpointStore implements Checkpoints {
     this.#rewrite?.cancelled.abort(new CheckpointWriteError('A checkpoint has interrupted the rewrite'));
     this.#isRewritten = false;
     this.#writer = new CheckpointWriter(
-      WRITER_THREADS.threadFor(this),
+      (checkpoint) => WRITER_THREADS.add(this, checkpoint),
       (end) => {
         this.#writer = undefined;
         if (end === 'committed') this.#showNewest();
@@ -220,9 +228,13 @@ export class CheckpointStore implements Checkpoints {
     return this.#writer;
   }
 
+  get awaitedWrite(): object | undefined {
+    return this.#writer?.awaitedWrite;
+  }
+
   /** Starts the writer thread ahead of the first checkpoint. The start takes about 100 ms of CPU time. */
   startWriterThread(): void {
-    WRITER_THREADS.threadFor(this);
+    WRITER_THREADS.prepare(this);
   }
 
   verifyIfSmall(): void {
@@ -346,7 +358,7 @@ export class CheckpointStore implements Checkpoints {
     await this.#writer?.abort();
     await this.#rewrite?.done.catch(() => undefined);
     await WRITER_THREADS.release(this);
-    this.#releasePins();
+    this.#endTransactions();
     await this.#environment.close();
     if (this.#file !== undefined) closeSync(this.#file);
     this.#file = undefined;
@@ -368,23 +380,25 @@ export class CheckpointStore implements Checkpoints {
 
   #reopen(whileClosed?: () => void): void {
     this.#writer?.waitUntilClosed();
-    this.#releasePins();
+    this.#endTransactions();
     // This thread has no pending writes, so the environment closes synchronously.
     void this.#environment.close();
     try {
       whileClosed?.();
     } finally {
-      [this.#environment, this.#header] = openNewest(this.directory, this.#mapSizeBytes);
+      [this.#environment, this.#header, this.#newest] = openNewest(this.directory, this.#mapSizeBytes);
     }
   }
 
   #showNewest(): void {
+    this.#newest?.done();
+    this.#newest = undefined;
     this.#environment.resetReadTxn();
     // A rewrite of the file runs in its own process. If that was cancelled, it has left an entry in LMDB's reader table, which
     // would keep old pages from being reused. This clears such entries.
     this.#environment.readerCheck();
     this.#header = readHeader(this.#environment, this.directory);
-    recordDataSize(this.directory);
+    this.#newest = this.#environment.useReadTransaction();
     this.#leastBytes = this.sizeBytes;
     if (this.#mappedBytes > MAX_MAPPED_BYTES && this.#runningBackups + this.#pins.size === 0) this.#mapAnew();
   }
@@ -419,13 +433,13 @@ export class CheckpointStore implements Checkpoints {
   }
 }
 
-function openNewest(directory: string, mapSizeBytes: number): [Environment, CheckpointHeader] {
+function openNewest(directory: string, mapSizeBytes: number): [Environment, CheckpointHeader, Transaction] {
   return guarded(directory, () => {
     const environment = openEnvironment(directory, mapSizeBytes);
     // Clear the stale reader slots of killed processes, which would keep old pages from being reused.
     environment.readerCheck();
     try {
-      return [environment, readHeader(environment, directory)];
+      return [environment, readHeader(environment, directory), environment.useReadTransaction()];
     } catch (error) {
       void environment.close();
       throw error;

@@ -11,9 +11,9 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { packChanges, type EntityChange } from './change-batch.js';
 import { CheckpointWriteError } from './checkpoint-error.js';
 import type { NextCheckpoint } from './checkpoints.js';
-import { LARGE_CHECKPOINT_BYTES, MAX_CLOSE_MS, MAX_UNWRITTEN_BYTES } from './limits.js';
+import { MAX_CLOSE_MS, MAX_UNWRITTEN_BYTES } from './limits.js';
 import type { BeginRequest, WriterReply, WriterRequest } from './writer-protocol.js';
-import type { WriterListener, WriterThread } from './writer-thread.js';
+import type { Send, WriterListener } from './writer-thread.js';
 
 interface Waiter {
   resolve(): void;
@@ -26,13 +26,13 @@ type CheckpointEnd = Exclude<WriterReply['type'], 'written'>;
 export type WriterEnd = (end: CheckpointEnd) => void;
 
 export class CheckpointWriter implements NextCheckpoint, WriterListener {
-  readonly #send: (request: WriterRequest) => void;
+  readonly #send: Send;
   readonly #closed = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
   readonly #ended: WriterEnd;
   #state: 'open' | 'ending' | 'ended' = 'open';
   #failure: CheckpointWriteError | undefined;
   #isCommitRequested = false;
-  #sentBytes = 0;
+  #step = {};
   #unwrittenBytes = 0;
   #waiting: Waiter[] = [];
   #ending: Waiter | undefined;
@@ -44,18 +44,19 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
    * not yet durable.
    */
   constructor(
-    thread: WriterThread,
+    queue: (checkpoint: WriterListener) => Send,
     ended: WriterEnd,
     begin: Omit<BeginRequest, 'type' | 'closed'>,
     private readonly syncFileName?: () => Promise<void>,
   ) {
     this.#ended = ended;
-    this.#send = thread.add(this);
+    this.#send = queue(this);
     this.#send({ type: 'begin', ...begin, closed: this.#closed });
   }
 
-  get isLarge(): boolean {
-    return this.#sentBytes > LARGE_CHECKPOINT_BYTES;
+  /** See `Checkpoints.awaitedWrite`. */
+  get awaitedWrite(): object | undefined {
+    return this.#unwrittenBytes > 0 || this.#state === 'ending' ? this.#step : undefined;
   }
 
   /**
@@ -66,7 +67,6 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   async write(table: string, changes: readonly EntityChange[]): Promise<void> {
     this.#requireOpen();
     const packed = packChanges(changes);
-    this.#sentBytes += packed.byteLength;
     this.#unwrittenBytes += packed.byteLength;
     this.#send({ type: 'write', table, changes: packed });
     if (this.#unwrittenBytes <= MAX_UNWRITTEN_BYTES) return;
@@ -97,6 +97,7 @@ export class CheckpointWriter implements NextCheckpoint, WriterListener {
   }
 
   replied(reply: WriterReply): void {
+    this.#step = {};
     switch (reply.type) {
       case 'written':
         this.#unwrittenBytes -= reply.byteCount;

@@ -69,6 +69,8 @@ export interface Checkpoints {
    */
   readonly rewrite?: (options: RewriteOptions) => Promise<void>;
   readonly isRewriting?: boolean;
+  /** Identifies the write that a running checkpoint waits for, if any. It stays the same object while there is no progress. */
+  readonly awaitedWrite?: object | undefined;
   /** Whether `verify` or a read has found damage. */
   readonly isDamaged?: boolean;
   /** Aborts a checkpoint that is being written, and releases the files and the memory. */

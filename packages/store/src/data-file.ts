@@ -66,10 +66,10 @@ function readPart(descriptor: number, position: number): Buffer {
 
 /** Records the size of the synced data file. If the disk is full, the older size is kept, which is still a valid lower bound. */
 export function recordDataSize(directory: string): void {
-  const { size } = statSync(join(directory, DATA_FILE));
-  if (size === recordedSize(directory)) return;
   const file = join(directory, SIZE_FILE);
   try {
+    const { size } = statSync(join(directory, DATA_FILE));
+    if (size === recordedSize(directory)) return;
     writeFileSync(`${file}.new`, `${size}\n`);
     renameSync(`${file}.new`, file);
   } catch {

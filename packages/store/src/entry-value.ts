@@ -4,12 +4,7 @@
  * The checksum covers the entry's key too, so a value that turns up under a wrong key is noticed.
  */
 
-import zlib from 'node:zlib';
-import tableCrc from 'crc-32';
-
-/** Computes a CRC-32. It falls back to a library, because Node.js 21, 22.0 and 22.1 have no `zlib.crc32`. */
-const crc32: (bytes: Uint8Array, seed: number) => number =
-  zlib.crc32 ?? ((bytes: Uint8Array, seed: number) => tableCrc.buf(bytes, seed | 0) >>> 0);
+import { crc32 } from 'node:zlib';
 
 const CHECKSUM_BYTES = 4;
 const KEY_LENGTH_BYTES = 4;

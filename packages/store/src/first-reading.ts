@@ -46,54 +46,49 @@ export function endFirstReading(directory: string): void {
  * Verifies a copy of a checkpoint in a child process, before it is used. The copy must not be open elsewhere.
  * @throws CheckpointCorruptionError if it is damaged or incomplete
  */
-export function verifyCopy(directory: string): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const args = [VERIFIER, directory, String(DEFAULT_MAP_SIZE_BYTES)];
-    execFile(process.execPath, args, (error, _output, stderr) => {
-      if (error === null) resolve();
-      else reject(new CheckpointCorruptionError(directory, stderr.trim() || error.message));
-    });
-  });
+export async function verifyCopy(directory: string): Promise<void> {
+  const failure = await runVerifier([directory, String(DEFAULT_MAP_SIZE_BYTES)]);
+  if (failure !== undefined) throw new CheckpointCorruptionError(directory, failure.detail);
 }
 
 /**
  * Verifies, in a child process, a checkpoint that is in use.
  * @throws CheckpointCorruptionError if it is damaged, and CheckpointError if the process fails for another reason
  */
-export function verifyInUse(directory: string, mapSizeBytes: number, closed: AbortSignal): Promise<void> {
-  return new Promise((resolve, reject) => {
-    const args = [VERIFIER, directory, String(mapSizeBytes)];
-    execFile(process.execPath, args, { signal: closed }, (error, _output, stderr) => {
-      if (error === null || closed.aborted) return resolve();
-      const detail = stderr.trim() || error.message;
-      const isDamaged = error.code === DAMAGE_EXIT_CODE || CRASHES.includes(error.signal ?? error.code);
-      if (!isDamaged)
-        return reject(new CheckpointError(`The checkpoint in ${directory} could not be verified: ${detail}`));
-      reject(new CheckpointCorruptionError(directory, detail));
-    });
-  });
+export async function verifyInUse(
+  directory: string,
+  mapSizeBytes: number,
+  closed: AbortSignal,
+): Promise<void> {
+  const failure = await runVerifier([directory, String(mapSizeBytes)], closed);
+  if (failure === undefined || closed.aborted) return;
+  if (failure.isDamaged) throw new CheckpointCorruptionError(directory, failure.detail);
+  throw new CheckpointError(`The checkpoint in ${directory} could not be verified: ${failure.detail}`);
 }
 
 /** Copies the entries of a checkpoint into an empty directory and verifies them there, in a process of its own. */
-export function copyVerified(
+export async function copyVerified(
   source: string,
   target: string,
   mapSizeBytes: number,
   signal: AbortSignal,
 ): Promise<void> {
-  return new Promise((resolve, reject) => {
-    execFile(
-      process.execPath,
-      [VERIFIER, target, String(mapSizeBytes), source],
-      { signal },
-      (error, _output, stderr) => {
-        if (error === null) resolve();
-        else
-          reject(
-            new CheckpointError(`The checkpoint could not be rewritten: ${stderr.trim() || error.message}`),
-          );
-      },
-    );
+  const failure = await runVerifier([target, String(mapSizeBytes), source], signal);
+  if (failure !== undefined)
+    throw new CheckpointError(`The checkpoint could not be rewritten: ${failure.detail}`);
+}
+
+/** Runs the verifier in a child process. Resolves to its failure, or to undefined if it has succeeded. */
+function runVerifier(
+  args: readonly string[],
+  signal?: AbortSignal,
+): Promise<{ readonly detail: string; readonly isDamaged: boolean } | undefined> {
+  return new Promise((resolve) => {
+    execFile(process.execPath, [VERIFIER, ...args], { signal }, (error, _output, stderr) => {
+      if (error === null) return resolve(undefined);
+      const isDamaged = error.code === DAMAGE_EXIT_CODE || CRASHES.includes(error.signal ?? error.code);
+      resolve({ detail: stderr.trim() || error.message, isDamaged });
+    });
   });
 }
 

@@ -14,10 +14,10 @@ export const MAX_UNWRITTEN_BYTES = 4 * 1024 * 1024;
  */
 export const DEFAULT_MAP_SIZE_BYTES = 64 * 1024 * 1024 * 1024;
 
-/** A checkpoint above this size takes long to commit, so checkpoints that begin meanwhile use another thread. */
-export const LARGE_CHECKPOINT_BYTES = 8 * 1024 * 1024;
+/** If checkpoints wait for a writer thread and none has become free for this long, in ms, another thread is started. */
+export const MAX_WAIT_FOR_WRITER_MS = 250;
 
-/** How long a read waits for a failed writing thread to close its files, in ms. */
+/** How long a read or an exit waits for a writer thread to close its files, in ms. */
 export const MAX_CLOSE_MS = 5_000;
 
 /**

@@ -25,10 +25,3 @@ export type WriterReply =
   | { readonly type: 'committed' }
   | { readonly type: 'failed'; readonly detail: string }
   | { readonly type: 'aborted' };
-
-export type ToWriterThread = { readonly checkpointId: number; readonly request: WriterRequest } | 'exit';
-
-export interface FromWriterThread {
-  readonly checkpointId: number;
-  readonly reply: WriterReply;
-}

@@ -1,44 +1,48 @@
 /** Manages the worker threads that write the checkpoints of stores, and chooses a thread for each checkpoint (ADR 4). */
 
 import { Worker } from 'node:worker_threads';
-import type { FromWriterThread, ToWriterThread, WriterReply, WriterRequest } from './writer-protocol.js';
+import type { Timer } from '@grevy/protocol';
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { messageOf } from '@grevy/protocol/message-of';
+import { MAX_WAIT_FOR_WRITER_MS } from './limits.js';
+import './writer-exit.js';
+import type { WriterReply, WriterRequest } from './writer-protocol.js';
 
 /** A checkpoint that a thread is writing. */
 export interface WriterListener {
-  readonly isLarge: boolean;
   replied(reply: WriterReply): void;
   abort(): Promise<void>;
   waitUntilClosed(): void;
 }
 
+export type Send = (request: WriterRequest) => void;
+
 /** The thread copies and checks bytes; it needs little heap of its own. */
 const THREAD_LIMITS = { maxYoungGenerationSizeMb: 8 };
 
-export class WriterThread {
+class WriterThread {
   readonly #worker = new Worker(new URL('./checkpoint-worker.js', import.meta.url), {
     name: 'checkpoint-writer',
     resourceLimits: THREAD_LIMITS,
   });
-  readonly #checkpoints = new Map<number, WriterListener>();
   readonly #exited: Promise<void>;
-  #lastCheckpointId = 0;
+  #checkpoint: WriterListener | undefined;
 
   constructor(private readonly events: { idle(): void; exited(): void }) {
     let detail = 'the thread ended';
-    // Aborts open checkpoints on exit. In lmdb 3.5, a thread that is stopped within a transaction deadlocks, and the process
-    // would never end.
+    // Aborts the checkpoint if the owning thread exits, as a partition thread does after an uncaught error (writer-exit.ts).
     const beforeProcessExits = (): void => {
-      for (const checkpoint of this.#checkpoints.values()) void checkpoint.abort();
-      for (const checkpoint of this.#checkpoints.values()) checkpoint.waitUntilClosed();
+      void this.#checkpoint?.abort();
+      this.#checkpoint?.waitUntilClosed();
     };
     process.on('exit', beforeProcessExits);
-    this.#worker.on('message', (message: FromWriterThread) => this.#replied(message));
-    this.#worker.on('error', (error) => (detail = error.message));
+    this.#worker.on('message', (reply: WriterReply) => this.#replied(reply));
+    this.#worker.on('error', (error) => (detail = messageOf(error)));
     this.#exited = new Promise((resolve) => {
       this.#worker.on('exit', () => {
         process.off('exit', beforeProcessExits);
         events.exited();
-        for (const checkpoint of this.#checkpoints.values()) checkpoint.replied({ type: 'failed', detail });
+        this.#checkpoint?.replied({ type: 'failed', detail });
         resolve();
       });
     });
@@ -46,60 +50,87 @@ export class WriterThread {
     this.#worker.unref();
   }
 
-  get hasLargeCheckpoint(): boolean {
-    return [...this.#checkpoints.values()].some(({ isLarge }) => isLarge);
+  get isIdle(): boolean {
+    return this.#checkpoint === undefined;
   }
 
   /** Returns the function that sends the checkpoint's requests. The thread keeps the process alive until the last reply. */
-  add(checkpoint: WriterListener): (request: WriterRequest) => void {
-    const checkpointId = (this.#lastCheckpointId += 1);
-    this.#checkpoints.set(checkpointId, checkpoint);
+  take(checkpoint: WriterListener): Send {
+    this.#checkpoint = checkpoint;
     this.#worker.ref();
     // The buffers with the changes are copied instead of transferred. The first time that a thread transfers a buffer, V8
     // discards all compiled code that uses typed arrays. That costs a busy server half a second.
-    return (request) => this.#worker.postMessage({ checkpointId, request } satisfies ToWriterThread);
+    return (request) => this.#worker.postMessage(request);
   }
 
   /** Ends the thread. This must be called only while the thread is writing no checkpoint. */
   exit(): Promise<void> {
     this.#worker.ref();
-    this.#worker.postMessage('exit' satisfies ToWriterThread);
+    this.#worker.postMessage('exit');
     return this.#exited;
   }
 
-  #replied({ checkpointId, reply }: FromWriterThread): void {
-    const checkpoint = this.#checkpoints.get(checkpointId);
-    if (reply.type !== 'written') this.#checkpoints.delete(checkpointId);
-    checkpoint?.replied(reply);
-    if (this.#checkpoints.size > 0) return;
+  #replied(reply: WriterReply): void {
+    this.#checkpoint?.replied(reply);
+    if (reply.type === 'written') return;
+    this.#checkpoint = undefined;
     this.#worker.unref();
     this.events.idle();
   }
 }
 
 /**
- * The pool of threads that write checkpoints. All stores normally share one thread. A large checkpoint blocks its thread until
- * the disk has synced, so another thread is started for checkpoints that begin meanwhile. An extra thread exits when it is idle
- * and some other thread is available again.
+ * The pool of threads that write checkpoints. Most checkpoints take milliseconds, so they normally take turns on one thread. If
+ * one is large or its disk hangs, another thread is started for those that wait. It exits when two threads are idle.
  */
 class WriterThreads {
   readonly #threads = new Set<WriterThread>();
   readonly #stores = new Set<object>();
+  readonly #waiting: ((thread: WriterThread) => void)[] = [];
+  #overdue: Timer | undefined;
 
-  /** The thread for the store's next checkpoint. It is started if necessary, also after a crash. */
-  threadFor(store: object): WriterThread {
+  /** Registers a store, and starts a thread if there is none. */
+  prepare(store: object): void {
     this.#stores.add(store);
-    for (const thread of this.#threads) if (!thread.hasLargeCheckpoint) return thread;
+    if (this.#threads.size === 0) this.#start();
+  }
+
+  /** Queues a checkpoint, and returns the function that sends its requests. They are held back until a thread is free. */
+  add(store: object, checkpoint: WriterListener): Send {
+    const held: WriterRequest[] = [];
+    let send: Send = (request) => void held.push(request);
+    this.#waiting.push((thread) => {
+      send = thread.take(checkpoint);
+      for (const request of held.splice(0)) send(request);
+    });
+    this.prepare(store);
+    this.#assign();
+    return (request) => send(request);
+  }
+
+  #assign(): void {
+    for (const thread of this.#threads) {
+      if (!thread.isIdle) continue;
+      this.#overdue?.cancel();
+      this.#overdue = undefined;
+      this.#waiting.shift()?.(thread);
+    }
+    if (this.#waiting.length > 0)
+      this.#overdue ??= SYSTEM_RUNTIME.after(MAX_WAIT_FOR_WRITER_MS, () => this.#start());
+  }
+
+  #start(): void {
     const thread: WriterThread = new WriterThread({
       idle: () => {
-        if (![...this.#threads].some((other) => other !== thread && !other.hasLargeCheckpoint)) return;
+        this.#assign();
+        if (!thread.isIdle || ![...this.#threads].some((other) => other !== thread && other.isIdle)) return;
         this.#threads.delete(thread);
         void thread.exit();
       },
       exited: () => this.#threads.delete(thread),
     });
     this.#threads.add(thread);
-    return thread;
+    this.#assign();
   }
 
   /**

@@ -198,7 +198,7 @@ describe('a checkpoint store', () => {
     const directory = temporaryDirectory();
     const library = join(directory, 'fail-meta-page.so');
     const source = join(import.meta.dirname, 'fail-meta-page.c');
-    expect(spawnSync('cc', ['-shared', '-fPIC', '-o', library, source, '-ldl']).status).toBe(0);
+    expect(spawnSync('cc', ['-std=c23', '-shared', '-fPIC', '-o', library, source, '-ldl']).status).toBe(0);
     const script = join(import.meta.dirname, 'fail-meta-page.mjs');
     const child = spawnSync(process.execPath, [script, join(directory, 'state')], {
       encoding: 'utf8',

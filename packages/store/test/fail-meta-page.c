@@ -7,13 +7,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#define META_PAGES_BYTES 8192
+constexpr off_t META_PAGES_BYTES = 8192;
 
-static int is_due(int fd, off_t offset) {
+static bool is_due(int fd, off_t offset) {
   char link[64], path[4096];
   snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
   ssize_t length = readlink(link, path, sizeof path - 1);
-  if (length < 0 || offset >= META_PAGES_BYTES) return 0;
+  if (length < 0 || offset >= META_PAGES_BYTES) return false;
   path[length] = 0;
   const char *once = getenv("FAIL_ONCE");
   return strstr(path, "data.mdb") && once && unlink(once) == 0;

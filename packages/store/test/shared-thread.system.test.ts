@@ -1,10 +1,10 @@
-// The stores of a broker share one writer thread, and no checkpoint stops another (ADR 4).
+// The stores of a broker take turns on one writer thread, and no checkpoint stops another (ADR 4).
+import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore, CheckpointWriteError } from '@grevy/store';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Worker } from 'node:worker_threads';
-import { expect, onTestFinished, test } from 'vitest';
-import { LARGE_CHECKPOINT_BYTES } from '../src/limits.js';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { temporaryDirectory } from './temporary-directory.js';
 
 const NO_METADATA = new Uint8Array();
@@ -37,11 +37,13 @@ const commit = async (store: CheckpointStore, value: string) =>
 
 const valueOf = (store: CheckpointStore) => String(store.read('things', 1));
 
-test('twelve stores write at the same time with one thread, which exits with the last store', async () => {
+test('twelve stores take turns on one thread, which exits with the last store', async () => {
   const { stores, threads, close } = openStores(12);
+  // No checkpoint waits for long, however slow the machine is.
+  const after = vi.spyOn(SYSTEM_RUNTIME, 'after').mockReturnValue({ cancel: () => undefined });
+  onTestFinished(() => after.mockRestore());
 
-  const checkpoints = await Promise.all(stores.map((store, index) => begin(store, `value ${index}`)));
-  for (const next of checkpoints.reverse()) await next.commit(1, NO_METADATA);
+  await Promise.all(stores.map((store, index) => commit(store, `value ${index}`)));
 
   expect(stores.map(valueOf)).toEqual(stores.map((_, index) => `value ${index}`));
   await stores.pop().close();
@@ -62,17 +64,18 @@ test('a checkpoint that fails or is aborted leaves the open checkpoint of anothe
 
   expect(stores.map(({ position }) => position)).toEqual([1, 0, 0]);
   await commit(stores[1], 'second');
-  expect([valueOf(stores[0]), valueOf(stores[1]), threads.size]).toEqual(['first', 'second', 1]);
+  expect([valueOf(stores[0]), valueOf(stores[1])]).toEqual(['first', 'second']);
+  await expect.poll(() => threads.size).toBe(1);
 });
 
-test('checkpoints beside a large one get a second thread, and one thread is left afterwards', async () => {
+test('checkpoints beside one that does not end get a second thread, and one thread is left afterwards', async () => {
   const { stores, threads } = openStores(3);
-  const large = await begin(stores[0], new Uint8Array(LARGE_CHECKPOINT_BYTES + 1));
+  const endless = await begin(stores[0], 'open');
 
   await commit(stores[1], 'small');
   await commit(stores[2], 'small');
   expect(threads.size).toBe(2);
-  await large.commit(1, NO_METADATA);
+  await endless.commit(1, NO_METADATA);
 
   await expect.poll(() => threads.size).toBe(1);
   await commit(stores[0], 'small');
@@ -93,10 +96,10 @@ test('a thread that has died is replaced', async () => {
   expect(stores.map(valueOf)).toEqual(['new', 'new']);
 });
 
-test('a process can exit in the middle of a checkpoint', () => {
+test.each(['main', 'worker'])('a process can exit in the middle of a checkpoint of a %s thread', (thread) => {
   const script = join(import.meta.dirname, 'exit-during-checkpoint.mjs');
 
-  const { status } = spawnSync(process.execPath, [script, temporaryDirectory()], {
+  const { status } = spawnSync(process.execPath, [script, temporaryDirectory(), thread], {
     timeout: 30_000,
     killSignal: 'SIGKILL',
   });

@@ -69,7 +69,7 @@ export type Outcome =
   | { readonly complete: Variables }
   | { readonly fail: { readonly retries: number; readonly errorMessage: string } }
   | { readonly throwError: { readonly errorCode: string; readonly errorMessage: string } }
-  /** Only for Java and Python: gets the URL, with the query `job=<key>`, and completes the job, or throws. */
+  /** Only for Java, Go and Python: gets the URL, with the query `job=<key>`, and completes the job, or throws. */
   | { readonly call: string }
   | { readonly exception: string };
 

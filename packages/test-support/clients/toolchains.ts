@@ -5,14 +5,13 @@ import { copyFile, cp, readdir, readFile, stat } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { canInstallNode, NEWEST_NODE, nodeProgram } from '../processes/node-programs.js';
 import { cachedTool, execute, maven } from '../processes/tool-cache.js';
 import type { Program } from './driver-process.js';
 
 const DRIVERS = fileURLToPath(new URL('./drivers/', import.meta.url));
 const REPOSITORY = fileURLToPath(new URL('../../../', import.meta.url));
-/** Version 1.6.0, from which a rolling upgrade starts (ADR 107). */
-const RELEASED_COMMIT = '6c1325e7';
+/** Version 1.7.0, from which a rolling upgrade starts (ADR 107). */
+const RELEASED_COMMIT = 'f17583a4';
 
 /** Checks no types, which would take several times as long. */
 const RELEASE_BUILD = [
@@ -63,29 +62,32 @@ export function javaRestDriver(): Promise<Program | undefined> {
 
 /** The exports of a JavaScript client that drivers/javascript/package.json names. */
 export async function javascriptPackage(name: string) {
+  return (await javascriptRequire())(name);
+}
+
+/** The `require` of the folder in which those clients are installed. */
+export async function javascriptRequire() {
   const source = join(DRIVERS, 'javascript');
   const installed = await cached('javascript', source, async (directory) => {
     await cp(source, directory, { recursive: true });
     await execute('npm', ['ci', '--no-audit', '--no-fund', '--ignore-scripts'], directory);
   });
-  return createRequire(join(installed, 'package.json'))(name);
+  return createRequire(join(installed, 'package.json'));
 }
 
 /**
- * c8ctl, whose version package.json names, with a version of Node that it takes. It depends on a prerelease of Camunda's SDK,
+ * c8ctl, whose version package.json names. It depends on a prerelease of Camunda's SDK,
  * which mirrors of the registry may lack; then it is skipped.
  */
 export async function c8ctl(): Promise<Program | undefined> {
-  if (!canInstallNode) return undefined;
   const source = join(DRIVERS, 'c8ctl');
   return available('c8ctl', ['npm'], async () => {
-    const node = await nodeProgram(NEWEST_NODE[24]);
     const built = await cached('c8ctl', source, async (directory) => {
       await copyFile(join(source, 'package.json'), join(directory, 'package.json'));
       await execute('npm', ['install', '--no-audit', '--no-fund', '--ignore-scripts'], directory);
     });
     const main = join(built, 'node_modules', '@camunda8', 'cli', 'dist', 'index.js');
-    return { command: node, args: [main] };
+    return { command: process.execPath, args: [main] };
   }).catch((error: unknown) => {
     if (!String(error).includes('ETARGET')) throw error;
     console.log('Skipped c8ctl: the registry lacks a package that it depends on');
@@ -146,6 +148,15 @@ export function camundaProcessTests(
   );
 }
 
+/** A Spring Boot application with that starter, which prints the number of partitions that its client sees. */
+export function springStarter(artifact: string, version: string): Promise<Program | undefined> {
+  const source = join(DRIVERS, 'spring-starter');
+  const settings = [`-Dstarter.artifact=${artifact}`, `-Dstarter.version=${version}`];
+  return available(`the Spring starter ${version}`, ['java', 'mvn'], () =>
+    mavenProgram(`spring-starter-${version}`, source, settings, 'io.grevy.clients.PartitionCount'),
+  );
+}
+
 /** The driver of pyzeebe, whose version requirements.txt names, in an environment of its own. */
 export function pythonDriver(): Promise<Program | undefined> {
   return pythonProgram('pyzeebe', 'python');
@@ -170,7 +181,8 @@ function pythonProgram(client: string, name: string): Promise<Program | undefine
   const source = join(DRIVERS, name);
   return available(client, ['python3'], async () => {
     const built = await cached(name, join(source, 'requirements.txt'), async (directory) => {
-      await execute('python3', ['-m', 'venv', directory], directory);
+      // Inside the repository, a version manager follows .python-version.
+      await execute('python3', ['-m', 'venv', directory], source);
       const pip = ['-m', 'pip', 'install', '-q', '--disable-pip-version-check', '--no-compile'];
       await execute(
         join(directory, 'bin', 'python'),

@@ -4,6 +4,7 @@ import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { send } from '../rest/rest-calls.js';
 import { ManagementCalls } from '../server/management-calls.js';
 import { run, type Finished } from '../processes/run-program.js';
 import { startServer, type RunningServer } from '../server/running-server.js';
@@ -94,6 +95,16 @@ export class RunningCluster {
     const { size, firstEntry } = this.options;
     await Promise.all(Array.from({ length: size }, (_, nodeId) => this.startBroker(nodeId, firstEntry)));
     return this;
+  }
+
+  /** A broker is ready before it has heard of the leaders of the other brokers, and until then refuses what needs them. */
+  async whenLeadersAreKnownTo(nodeId: number): Promise<void> {
+    for (;;) {
+      const { brokers, partitionsCount } = (await send(this.broker(nodeId), 'GET', '/topology')).body;
+      const replicas = brokers.flatMap(({ partitions }) => partitions);
+      if (replicas.filter(({ role }) => role === 'leader').length === partitionsCount) return;
+      await delay(READY_PAUSE_MS);
+    }
   }
 
   /** Resolves when it is ready: from then on the cluster can do without another one. */

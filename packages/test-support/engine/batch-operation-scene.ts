@@ -13,13 +13,8 @@ const ORDER = `process order
   f1: start -> pay
   f2: pay -> ship`;
 
-export function batchOperationScene(
-  partitionCount,
-  instancesPerPartition,
-  limits = {},
-  featureLevel = undefined,
-) {
-  const cluster = new TestCluster(partitionCount, limits, undefined, { featureLevel });
+export function batchOperationScene(partitionCount, instancesPerPartition, limits = {}) {
+  const cluster = new TestCluster(partitionCount, limits);
   const coordinator = cluster.partition(1);
   const send = (...command) => {
     const response = coordinator.send(...command);

@@ -32,6 +32,7 @@ import {
   NO_JOB_STREAMS,
   type PostCommitTask,
 } from '../../engine/src/index.js';
+import { olderLog } from './older-log.js';
 
 /** 2024-05-01T12:00:00Z: when every test begins. */
 export const START_TIME = 1_714_564_800_000;
@@ -44,7 +45,7 @@ export type SentCommand = Extract<PostCommitTask, { kind: 'send-command' }>['com
 
 export interface EngineDriverOptions {
   readonly partitionId?: number;
-  /** The latest by default. */
+  /** The latest by default. The engine writes no level below that of the previous release; see `restartOnLogOf`. */
   readonly featureLevel?: number;
   readonly limits?: Partial<EngineLimits>;
   readonly environment?: Partial<EngineEnvironment>;
@@ -87,6 +88,12 @@ export class EngineDriver {
   /** Goes on with an engine that knows only what is in the log. */
   restart(): void {
     this.#engine = this.replayed();
+  }
+
+  /** Goes on as if a release with this feature level had written the log so far. */
+  restartOnLogOf(featureLevel: number): void {
+    this.records.push(...olderLog(this.records.splice(0), featureLevel));
+    this.restart();
   }
 
   /** A new engine that has replayed the first records of the log, or all of them. */

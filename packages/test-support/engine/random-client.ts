@@ -81,14 +81,17 @@ export class RandomClient {
     for (const beginsRound of this.finishing()) if (beginsRound) beforeRound();
   }
 
-  /** As `finish`; whenever it yields, what was sent must have its effect before it goes on. True begins a round. */
-  *finishing(): Generator<boolean, void, undefined> {
+  /**
+   * As `finish`; whenever it yields, what was sent must have its effect before it goes on. True begins a round.
+   * @param isQuiet whether the partitions have finished their work in the background, if they do not wait for the client
+   */
+  *finishing(isQuiet: () => boolean = () => true): Generator<boolean, void, undefined> {
     const { cluster } = this;
     if (this.#hasDeleted) {
       this.deploy();
       yield false;
     }
-    for (let round = 0; round < MAX_ROUNDS && !this.#isAllDone(); round += 1) {
+    for (let round = 0; round < MAX_ROUNDS && !(this.#isAllDone() && isQuiet()); round += 1) {
       yield true;
       for (const partition of cluster.partitions) {
         for (let task = 0; task < MAX_TASKS && this.#finishOneTask(partition); task += 1) {

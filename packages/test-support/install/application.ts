@@ -11,7 +11,7 @@ const INSTALL_TIMEOUT_MS = 900_000;
 const RUN_TIMEOUT_MS = 120_000;
 
 /** What a TypeScript project with tests installs. */
-export const TOOLS = ['@types/node@20.19.43', 'tsx@4.23.16', 'typescript@6.0.3', 'vitest@4.1.12'];
+export const TOOLS = ['@types/node@26.6.13', 'tsx@4.23.18', 'typescript@7.1.2', 'vitest@5.1.2'];
 
 export interface Application {
   readonly directory: string;

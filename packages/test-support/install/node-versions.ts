@@ -2,10 +2,10 @@
 import { join } from 'node:path';
 import { cachedTool, execute } from '../processes/tool-cache.js';
 
-/** The oldest version that `engines` allows and conda-forge has. It cannot `require` ES modules. */
-export const OLDEST_NODE = '20.17.0';
-/** That version, and the newest one of each later line with long-term support. */
-export const SUPPORTED_NODES = [OLDEST_NODE, '22', '24', '26'];
+/** The oldest version that `engines` allows. */
+export const OLDEST_NODE = '26.2.0';
+/** That version, and the newest one of its line. */
+export const SUPPORTED_NODES = [OLDEST_NODE, '26'];
 
 export interface NodeVersion {
   readonly version: string;

@@ -27,7 +27,8 @@ export class ReadMeter {
     process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
     const [library, trace] = [join(directory, 'trace-reads.so'), join(directory, 'trace')];
     const source = fileURLToPath(new URL('trace-reads.c', import.meta.url));
-    if (spawnSync('cc', ['-shared', '-fPIC', '-O2', '-o', library, source]).status !== 0) return undefined;
+    if (spawnSync('cc', ['-std=c23', '-shared', '-fPIC', '-O2', '-o', library, source]).status !== 0)
+      return undefined;
     writeFileSync(trace, '');
     return new ReadMeter(library, trace, cacheBytes);
   }

@@ -10,7 +10,7 @@
 static const char NAME[] = "/read-model.db";
 static int trace = -1;
 
-__attribute__((constructor)) static void open_trace(void) {
+[[gnu::constructor]] static void open_trace(void) {
   const char *path = getenv("GREVY_READ_TRACE");
   if (path) trace = open(path, O_WRONLY | O_APPEND | O_CLOEXEC);
 }

@@ -75,7 +75,7 @@ function spansOf(body: Buffer, contentType: string | undefined) {
         endMs: Number(BigInt(span.endTimeUnixNano) / 1_000_000n),
         error: span.status?.code === ERROR ? span.status.message : undefined,
         attributes: attributesOf(span),
-        links: span.links.map(idsOf),
+        links: (span.links ?? []).map(idsOf),
         resource: attributesOf(resource),
       })),
   );

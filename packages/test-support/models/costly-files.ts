@@ -28,4 +28,4 @@ export const timers = (count, cycle, id = 'p') =>
 /** A valid cycle that evaluates the expression first. */
 export const cycleAfter = (expression) => `=if (${expression}) = null then "R/PT1H" else "R/PT2H"`;
 
-export const NESTED_LOOPS = cycleAfter('count(for i in 1..300 return for j in 1..300 return j)');
+export const NESTED_LOOPS = cycleAfter('count(for i in 1..300 return for j in 1..300 return i + j)');

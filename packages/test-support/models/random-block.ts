@@ -1,5 +1,5 @@
 // Random block-structured processes: every fork has its join and every event comes in the end, so every path can end.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /** An event that comes from outside of the process instance. */
 export type OutsideEvent = 'message' | 'timer' | 'signal' | 'condition';

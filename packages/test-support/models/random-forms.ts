@@ -1,5 +1,5 @@
 // Random forms, with variables and with the actions of a person.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { computed, field, group, hiddenIf, list } from './form-rules.js';
 
 export const randomActions = fc.array(fc.tuple(fc.noBias(fc.nat(999)), fc.noBias(fc.nat(999))), {
@@ -24,7 +24,7 @@ const VALUES = [
   { k: 1 },
 ];
 
-export const randomForm = fc.infiniteStream(fc.noBias(fc.nat())).map((numbers) => {
+export const randomForm = fc.iterator(fc.noBias(fc.nat()), { minLength: Infinity }).map((numbers) => {
   const pick = (...items) => items[numbers.next().value % items.length];
   let count = 0;
   /** @param names what expressions may read; they read only earlier fields, so that the form settles */

@@ -1,6 +1,6 @@
 // Gives each element of a random model some of the execution listeners that it may have. A user task that gets task
 // listeners becomes a native one.
-import fc from 'fast-check';
+import { seededRandom } from '@grevy/runtime';
 
 const TASK_LISTENERS = ['creating', 'assigning', 'updating', 'completing', 'canceling', 'canceling'].map(
   (event) => `${event}:work`,
@@ -8,15 +8,13 @@ const TASK_LISTENERS = ['creating', 'assigning', 'updating', 'completing', 'canc
 
 /** @param model in the model language */
 export function withRandomListeners(model: string, seed: number): string {
-  const dice = fc.sample(fc.noBias(fc.nat(2)), { seed, numRuns: 101 });
-  let rolls = 0;
+  const random = seededRandom(seed);
+  const isChosen = () => random() < 1 / 3;
   return model.replaceAll(
     /^( *(?:process \S+|[\w-]+: [a-zA-Z]+(?= |$)(?! ->)))(.*)$/gm,
     (line, head, rest) => {
-      const listeners = allowedListeners(line).filter(() => dice[rolls++ % dice.length] === 0);
-      const taskListeners = head.endsWith(': userTask')
-        ? TASK_LISTENERS.filter(() => dice[rolls++ % dice.length] === 0)
-        : [];
+      const listeners = allowedListeners(line).filter(isChosen);
+      const taskListeners = head.endsWith(': userTask') ? TASK_LISTENERS.filter(isChosen) : [];
       const native =
         taskListeners.length === 0
           ? ''

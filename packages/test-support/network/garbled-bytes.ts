@@ -1,7 +1,7 @@
 // Truncated, oversized and garbled copies of a valid input. `GREVY_SEED` picks others, and `GREVY_GARBLED_RUNS` more of them.
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { onTestFinished } from 'vitest';
 
 const RUNS = Number(process.env['GREVY_GARBLED_RUNS'] ?? 36);
@@ -9,7 +9,7 @@ const RUNS = Number(process.env['GREVY_GARBLED_RUNS'] ?? 36);
 const INSERTIONS = [...'\r\n"\\;=:,.%-[{<( ', '\r\n', '\0\0\0\0', '\x7f\xff\xff\xff', '\xff\xff\xff\xfb'];
 
 /** Each copy differs from the valid input, but may be valid too. */
-export function garbled(valid: Uint8Array | string, runs = RUNS): Buffer[] {
+export function garbled(valid: Uint8Array | string, runs = RUNS): Promise<Buffer[]> {
   const bytes = Buffer.from(valid);
   const spliced = (at: number, removed: number, inserted: Uint8Array) =>
     Buffer.concat([bytes.subarray(0, at), inserted, bytes.subarray(at + removed)]);
@@ -27,22 +27,32 @@ export function garbled(valid: Uint8Array | string, runs = RUNS): Buffer[] {
   );
   return fc.sample(
     copies.filter((copy) => !copy.equals(bytes)),
-    runs,
+    { numRuns: runs },
   );
 }
 
 /** The same for the value of an HTTP header. */
-export function garbledHeaders(valid: string): string[] {
-  return garbled(valid).map((copy) => copy.toString('latin1', 0, 8_000).replace(/[^!-~\x80-\xff]/g, '?'));
+export async function garbledHeaders(valid: string): Promise<string[]> {
+  return (await garbled(valid)).map((copy) =>
+    copy.toString('latin1', 0, 8_000).replace(/[^!-~\x80-\xff]/g, '?'),
+  );
 }
 
 /** Conversations that are valid up to a garbled last reply. */
-export function garbledConversations(replies: readonly (Buffer | string)[]): (Buffer | string)[][] {
-  return replies.flatMap((reply, index) =>
-    reply.length === 0
-      ? []
-      : garbled(reply, Math.ceil(RUNS / replies.length)).map((copy) => [...replies.slice(0, index), copy]),
+export async function garbledConversations(
+  replies: readonly (Buffer | string)[],
+): Promise<(Buffer | string)[][]> {
+  const conversations = await Promise.all(
+    replies.map(async (reply, index) =>
+      reply.length === 0
+        ? []
+        : (await garbled(reply, Math.ceil(RUNS / replies.length))).map((copy) => [
+            ...replies.slice(0, index),
+            copy,
+          ]),
+    ),
   );
+  return conversations.flat();
 }
 
 /**

@@ -42,7 +42,18 @@ export class LoopDisk {
     this.#mount();
   }
 
+  /** Makes every write wait until `thaw`. A process that waits cannot even be killed, so thaw the disk before ending it. */
+  freeze(): void {
+    execFileSync('fsfreeze', ['--freeze', this.path]);
+  }
+
+  /** Does nothing unless the disk is frozen. */
+  thaw(): void {
+    spawnSync('fsfreeze', ['--unfreeze', this.path]);
+  }
+
   remove(): void {
+    this.thaw();
     execFileSync('umount', ['--lazy', this.path]);
     rmSync(this.#folder, { recursive: true });
   }

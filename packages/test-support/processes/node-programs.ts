@@ -2,12 +2,9 @@
 import { join } from 'node:path';
 import { cachedTool, execute } from './tool-cache.js';
 
-export const NEWEST_NODE = { 22: '22.24.0', 24: '24.24.0', 26: '26.15.1' };
-/** The first version that offers `node:sqlite` without a flag. Its SQLite is too old for the read model. */
-const FIRST_WITH_SQLITE = '22.13.0';
-
-/** The lowest version that `engines` allows, and the newest one of each later line with long-term support. */
-export const NODE_VERSIONS = ['20.15.0', FIRST_WITH_SQLITE, ...Object.values(NEWEST_NODE)];
+export const NEWEST_NODE = '26.15.1';
+/** The lowest version that `engines` allows, and the newest one. */
+export const NODE_VERSIONS = ['26.2.0', NEWEST_NODE];
 
 export const canInstallNode = process.platform === 'linux' && process.arch === 'x64';
 

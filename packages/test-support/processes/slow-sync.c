@@ -1,5 +1,6 @@
 // slow-sync FILE PROGRAM...: runs the program. Each fsync of it and of its children first waits for as many milliseconds as FILE
 // holds at that moment, or for a random time in a range such as 2-20. It also works for Go programs, and slows no other system call.
+#define _GNU_SOURCE
 #include <linux/filter.h>
 #include <linux/seccomp.h>
 #include <poll.h>
@@ -34,17 +35,17 @@ static void *answer(void *id) {
   for (long began = now_ms(), chance = random(), left; (left = wanted_ms(chance) - (now_ms() - began)) > 0;) usleep(1000 * (left < 50 ? left : 50));
   struct seccomp_notif_resp response = { .id = (__u64)id, .flags = SECCOMP_USER_NOTIF_FLAG_CONTINUE };
   ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, &response);
-  return NULL;
+  return nullptr;
 }
 
 // The supervisor is outside the filter, and ends with the last process inside it. So a nats-server can outlive its broker.
 static int supervise(void) {
   struct pollfd waiting = { listener, POLLIN, 0 };
   while (poll(&waiting, 1, -1) >= 0 && !(waiting.revents & POLLHUP)) {
-    struct seccomp_notif request = { 0 };
+    struct seccomp_notif request = {};
     pthread_t thread;
     if (ioctl(listener, SECCOMP_IOCTL_NOTIF_RECV, &request) != 0) continue;
-    if (wanted_ms(1) > 0 && pthread_create(&thread, NULL, answer, (void *)request.id) == 0) pthread_detach(thread);
+    if (wanted_ms(1) > 0 && pthread_create(&thread, nullptr, answer, (void *)request.id) == 0) pthread_detach(thread);
     else answer((void *)request.id);
   }
   return 0;

@@ -15,7 +15,13 @@ export class SlowSyncs {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-slow-sync-'));
     process.once('exit', () => rmSync(directory, { recursive: true, force: true }));
     const program = join(directory, 'slow-sync');
-    spawnSync('cc', ['-pthread', '-o', program, fileURLToPath(new URL('slow-sync.c', import.meta.url))]);
+    spawnSync('cc', [
+      '-std=c23',
+      '-pthread',
+      '-o',
+      program,
+      fileURLToPath(new URL('slow-sync.c', import.meta.url)),
+    ]);
     return spawnSync(program, ['/dev/null', 'true']).status === 0 ? new SlowSyncs(directory) : undefined;
   }
 

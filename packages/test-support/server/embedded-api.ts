@@ -4,7 +4,7 @@ import type { GatewayOptions, PasswordHashing } from '@grevy/gateway';
 import type { Retention } from '@grevy/read-model';
 import type { RestServerSettings } from '@grevy/rest';
 import { pino } from 'pino';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { assemble } from '../../server/src/assembly/assemble.js';
 import { BrokerBackend } from '../../server/src/assembly/broker-backend.js';
 import { ListeningFrontend } from '../../server/src/assembly/listening-frontend.js';

@@ -12,9 +12,13 @@ export const PANEL_QUERIES = DASHBOARD.panels.flatMap(({ targets = [] }) => targ
 
 /** Prometheus adds them. */
 const OF_PROMETHEUS = ['up', 'namespace', 'job', 'instance'];
-/** Only a server with the export to PostgreSQL, with TLS or under overload has these, and the tests of those features read them. */
+/**
+ * Only a server with the export to PostgreSQL, with a missing exporter, with TLS or under overload has these, and the tests of
+ * those features read them.
+ */
 const OPTIONAL = [
   'grevy_postgresql_blocked',
+  'grevy_exporter_missing',
   'grevy_certificate_overdue_timestamp_seconds',
   'grevy_shed_starts_seconds',
   'grevy_rejected_starts_seconds',

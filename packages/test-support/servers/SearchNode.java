@@ -1,19 +1,11 @@
 import java.nio.file.*;
 import java.util.*;
 import java.util.concurrent.CountDownLatch;
-import org.opensearch.analysis.common.CommonAnalysisPlugin;
 import org.opensearch.common.settings.Settings;
 import org.opensearch.node.InternalSettingsPreparer;
-import org.opensearch.node.Node;
-import org.opensearch.plugins.Plugin;
-import org.opensearch.transport.Netty4Plugin;
 
 /** Runs a search server of one node from its Maven artifacts. Arguments: its folder, its HTTP port, its transport port. */
-public final class SearchNode extends Node {
-  private SearchNode(Settings settings, List<Class<? extends Plugin>> plugins) {
-    super(InternalSettingsPreparer.prepareEnvironment(settings, Map.of(), null, () -> "test"), plugins, false);
-  }
-
+public final class SearchNode {
   public static void main(String[] args) throws Exception {
     Path home = Path.of(args[0]).toAbsolutePath();
     Files.createDirectories(home.resolve("config"));
@@ -22,7 +14,7 @@ public final class SearchNode extends Node {
         .put("cluster.name", "test").put("node.name", "test").put("network.host", "127.0.0.1")
         .put("http.port", args[1]).put("transport.port", args[2]).put("discovery.type", "single-node")
         .put("cluster.routing.allocation.disk.threshold_enabled", false).build();
-    SearchNode node = new SearchNode(settings, List.of(Netty4Plugin.class, CommonAnalysisPlugin.class));
+    var node = new NodeWithPlugins(InternalSettingsPreparer.prepareEnvironment(settings, Map.of(), null, () -> "test"));
     CountDownLatch stopped = new CountDownLatch(1);
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
       try { node.close(); } catch (Exception e) { e.printStackTrace(); }

@@ -12,7 +12,7 @@ import { copyMavenArtifacts } from './maven-artifacts.js';
 import { freePorts } from '../network/free-port.js';
 import { freezeProcess } from '../processes/frozen-process.js';
 
-const VERSION = '3.9.1';
+const VERSION = '4.4.0';
 const CLUSTER_ID = 'MkU3OEVBNTcwNTJENDM2Qg';
 
 export interface KafkaServer {
@@ -30,7 +30,7 @@ async function installKafka(): Promise<string> {
   const installed = await cachedTool(`kafka-${VERSION}`, (directory) =>
     copyMavenArtifacts(directory, [
       ['org.apache.kafka', 'kafka_2.13', VERSION],
-      ['org.slf4j', 'slf4j-nop', '1.7.36'],
+      ['org.slf4j', 'slf4j-nop', '2.0.20'],
     ]),
   );
   return join(installed, 'lib');

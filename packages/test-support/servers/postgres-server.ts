@@ -1,6 +1,6 @@
 /** A real PostgreSQL for tests, with TLS and one user who has a password. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { chownSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chownSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeCertificate } from '../network/certificates.js';
@@ -18,6 +18,8 @@ export interface PostgresServer {
   halt(): void;
   /** Starts a halted server again, at the same port. */
   resume(): void;
+  /** Copies the data. The result replaces the server by that copy, like a failover to a replica that has fallen behind. */
+  copy(): () => void;
   stop(): void;
 }
 
@@ -95,6 +97,18 @@ export async function startPostgres(user: string, password: string, host: string
     certificate: cert.toString(),
     halt,
     resume,
+    copy() {
+      const [data, copy] = [join(directory, 'data'), join(directory, 'copy')];
+      halt();
+      execFileSync('cp', ['-a', data, copy]);
+      resume();
+      return () => {
+        halt();
+        rmSync(data, { recursive: true });
+        renameSync(copy, data);
+        resume();
+      };
+    },
     stop() {
       halt();
       rmSync(directory, { recursive: true });

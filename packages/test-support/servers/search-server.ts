@@ -4,7 +4,7 @@
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { copyFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,9 +12,10 @@ import { cachedTool, execute } from '../processes/tool-cache.js';
 import { copyMavenArtifacts } from './maven-artifacts.js';
 import { freePorts } from '../network/free-port.js';
 
-const VERSIONS = { opensearch: '2.19.6', elasticsearch: '7.10.2' } as const;
+/** The version of OpenSearch is the newest whose module `analysis-common` is published, too. */
+const VERSIONS = { opensearch: '3.9.0', elasticsearch: '7.10.2' } as const;
 /** Its two parts must be of one version: with an older `log4j-api`, Elasticsearch dies silently at its first index. */
-const LOG4J_VERSION = '2.25.4';
+const LOG4J_VERSION = '2.26.1';
 const START_TIMEOUT_MS = 180_000;
 
 export type SearchServerKind = keyof typeof VERSIONS;
@@ -79,5 +80,10 @@ async function install(kind: SearchServerKind, directory: string): Promise<void>
   ]);
   const launcher = await readFile(new URL('SearchNode.java', import.meta.url), 'utf8');
   await writeFile(join(directory, 'SearchNode.java'), launcher.replaceAll('org.opensearch.', `org.${kind}.`));
-  await execute('javac', ['-nowarn', '-cp', 'lib/*', '-d', 'classes', 'SearchNode.java'], directory);
+  await copyFile(
+    new URL(`${kind}/NodeWithPlugins.java`, import.meta.url),
+    join(directory, 'NodeWithPlugins.java'),
+  );
+  const sources = ['SearchNode.java', 'NodeWithPlugins.java'];
+  await execute('javac', ['-nowarn', '-cp', 'lib/*', '-d', 'classes', ...sources], directory);
 }

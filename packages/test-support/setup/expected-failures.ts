@@ -54,11 +54,22 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
   },
   {
-    file: 'packages/engine/test/edited-loops.test.ts',
-    test: 'accepts edits of all fields of a running row without a refresh',
+    file: 'packages/feel/test/forms/feelin.system.test.ts',
+    test: 'compares with the copy of feelin that form-js loads',
     fault:
-      'A row that loses all its distinguishing values counts as replaced, even if the edits name its fields.',
+      'Forms follow feelin 6, because feelin 7, which form-js loads, gives null for expressions that deployed forms use.',
   },
+  ...[
+    'orders survive a crash, a backup and a restore, and a batch file handles their jobs',
+    'a history that the log no longer has is repaired after damage, and restored after its loss',
+    'grevy coverage runs npm',
+    'grevy coverage runs npm.cmd',
+    'Ctrl-C ends the demo, and removes its files',
+  ].map((test) => ({
+    file: 'e2e/install/platforms.test.ts',
+    test,
+    fault: "Node.js 26 does not start under Debian 12's Wine 8, so nothing is known about Windows.",
+  })),
   ...['find:{claimNo}', 'tag:urgent'].map((line) => ({
     file: 'e2e/history/long-history.test.ts',
     test: `Search among all tags: ${line}`,

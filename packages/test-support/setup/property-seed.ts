@@ -1,5 +1,5 @@
 /** Property tests try the same cases in every run. `GREVY_SEED` tries others: a number, or `random`. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const seed = process.env['GREVY_SEED'] ?? '1';
 if (seed !== 'random') fc.configureGlobal({ seed: Number(seed) });

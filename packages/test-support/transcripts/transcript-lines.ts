@@ -156,10 +156,11 @@ const UNSET_LATER_FIELDS = new Set<string>();
 function collectLaterFields(schema: AnyObjectSchema): void {
   for (const [name, { kind, since, defaultValue }] of schema.fields) {
     // A terminate instruction has gained `elementId`, which other values have always had.
-    // So has a correlation `processDefinitionKey`. The priority 0 of a user task is not its default.
+    // So has a correlation `processDefinitionKey`, and a restart `bpmnProcessId` and `correlationKey`.
+    // The priority 0 of a user task is not its default.
     if (
       since.featureLevel > FEATURE_LEVELS.INITIAL &&
-      !['elementId', 'processDefinitionKey', 'priority'].includes(name)
+      !['elementId', 'processDefinitionKey', 'bpmnProcessId', 'correlationKey', 'priority'].includes(name)
     )
       UNSET_LATER_FIELDS.add(`${name}=${JSON.stringify(defaultValue)}`);
     const item = kind.name === 'list' ? kind.element : kind;

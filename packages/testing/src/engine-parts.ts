@@ -1,4 +1,5 @@
 /** Assembles a test engine from a clock, in-memory partitions and a gateway. */
+import { cacheFiles } from '@grevy/protocol/file-cache';
 import { OpenJobStreams } from '@grevy/broker/core';
 import { openGateway, type GatewayCore } from '@grevy/gateway';
 import { DEFAULT_TENANT_ID } from '@grevy/protocol';
@@ -47,6 +48,7 @@ export function engineParts(
     tenants,
     settings = {},
   } = options;
+  cacheFiles();
   const jobStreams = new OpenJobStreams();
   const tenantIds = [...new Set([DEFAULT_TENANT_ID, ...(tenants ?? [])])];
   const clock = new VirtualClock(epochMsOf(options.now), zone);

@@ -1,6 +1,8 @@
 /** Reads the resources that a test deploys: files and folders by path, or content in memory. */
-import { findModelFiles, readModelFiles } from '@grevy/client';
-import { isGenericFile } from '@grevy/protocol/resource-name';
+import { findModelFiles } from '@grevy/client';
+import { messageOf } from '@grevy/protocol/message-of';
+import { isGenericFile, resourceNameOfFile } from '@grevy/protocol/resource-name';
+import { readFileSync } from 'node:fs';
 import { basename, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -21,20 +23,24 @@ export interface ReadResource {
 export async function readResources(resource: TestResource): Promise<readonly ReadResource[]> {
   if (typeof resource === 'string' || resource instanceof URL) {
     const path = pathOf(resource);
-    const files: ReadResource[] = [];
-    for (const file of await findModelFiles(path)) {
-      for (const { name, content } of await readModelFiles(file)) {
-        files.push({
-          name: file === path || isGenericFile(file, content) ? basename(name) : relative(path, name),
-          content,
-          path: file,
-        });
-      }
-    }
-    return files;
+    return (await findModelFiles(path)).map((file) => {
+      const content = contentOf(file);
+      const name = resourceNameOfFile(file, content);
+      const isAlone = file === path || isGenericFile(file, content);
+      return { name: isAlone ? basename(name) : relative(path, name), content, path: file };
+    });
   }
   const { name, content } = resource;
   return [{ name, content: typeof content === 'string' ? Buffer.from(content) : content }];
+}
+
+/** Reads synchronously, because each test reads all its models, and the thread pool makes that several times as costly. */
+function contentOf(file: string): Uint8Array {
+  try {
+    return readFileSync(file);
+  } catch (cause) {
+    throw new Error(`${file} cannot be read: ${messageOf(cause)}`, { cause });
+  }
 }
 
 export function pathOf(file: string | URL): string {

@@ -4,7 +4,10 @@ import { processMatchers, type ProcessMatchers } from './index.js';
 
 declare module 'vitest' {
   // eslint-disable-next-line @typescript-eslint/no-empty-object-type
-  interface Matchers<T> extends ProcessMatchers<void, T> {}
+  interface Matchers<
+    R extends void | Promise<void> = void | Promise<void>,
+    T = unknown,
+  > extends ProcessMatchers<R, T> {}
 }
 
 expect.extend(processMatchers);

@@ -15,7 +15,7 @@ import {
   partitionCountOf,
   TranscriptPlayer,
 } from '@grevy/test-support/transcripts/transcript';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { replay } from '../src/replay/index.js';
 import { readRecordLines } from '../src/replay/record-lines.js';
@@ -79,7 +79,7 @@ async function resultsOf(journal: readonly AnyRecord[]): Promise<string[]> {
 it('prints passing tests of random histories', LONG, async () => {
   const numRuns = Number(process.env['GREVY_RANDOM_RUNS'] ?? 10);
   const results: string[] = [];
-  for (const [seed, generated] of fc.sample(processArbitrary, { numRuns, seed: 7 }).entries()) {
+  for (const [seed, generated] of (await fc.sample(processArbitrary, { numRuns, seed: 7 })).entries()) {
     const random = seededRandom(seed);
     const roll = (below: number) => Math.floor(random() * below);
     const model = { ...generated, listenerSeed: seed % 2 === 0 ? undefined : seed };

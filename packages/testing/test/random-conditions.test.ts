@@ -3,7 +3,7 @@
 import assert from 'node:assert';
 import { compile, fromJson } from '@grevy/feel';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { it } from 'vitest';
 import { findingsOf, gatewayModel, readOverlap } from './support/checked-models.js';
 
@@ -127,7 +127,7 @@ function checkGateway(flows): void {
 it(
   'reports exactly the gateways whose random conditions overlap, with real examples and safe suggestions',
   { timeout: 300_000 },
-  () => {
-    fc.assert(fc.property(gateway, checkGateway), { numRuns: RUNS });
+  async () => {
+    await fc.assert(fc.property(gateway, checkGateway), { numRuns: RUNS });
   },
 );

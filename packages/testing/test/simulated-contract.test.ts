@@ -5,7 +5,7 @@ import { seededRandom } from '@grevy/runtime';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import addFormats from 'ajv-formats';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { drawVariables } from '../src/contract/draw-variables.js';
@@ -54,9 +54,9 @@ const { schema: anySchema } = fc.letrec((tie) => ({
 it(
   'draws valid values whatever the model suggests, and the same ones for the same seed',
   { tags: 'long' },
-  () => {
+  async () => {
     const ajv = addFormats(new Ajv2020({ strict: false }));
-    fc.assert(
+    await fc.assert(
       fc.property(
         anySchema,
         fc.nat(),

@@ -139,7 +139,7 @@ function effectsOf(isCall: boolean, lines: readonly string[]): readonly string[]
 const OF_THE_GATEWAY: ReadonlySet<string> = new Set(['processDefinitionKey=0', 'decisionKey=0', '<default>']);
 /** A gateway asks for these with every poll. */
 const BESIDE_POLLED_JOBS =
-  / (fetchesBusinessIds=true|lastAttempts=ALONE|(businessIds|rootProcessInstanceKeys)=\[[^\]]*\])/g;
+  / ((fetchesBusinessIds|reportsDrained|isDrained)=true|lastAttempts=ALONE|(businessIds|rootProcessInstanceKeys)=\[[^\]]*\])/g;
 
 /** What was on a log has its fields in another order than what never was. */
 function withoutOrder(line: string): string {

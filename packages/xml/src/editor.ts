@@ -2,7 +2,8 @@
  * Changes single elements of a well-formed document, and keeps every other byte. The file is never decoded and encoded again:
  * markup is ASCII, so the editor finds it among the file's code units.
  */
-import { declaredEncoding, decodeLatin1, decodeUnits, utf16Of } from './decode.js';
+import { lossyText, markedEncoding } from '@grevy/protocol/text';
+import { codeUnitsOf, declaredEncoding, utf16Of } from './decode.js';
 import { descendantsOf } from './descendants.js';
 import { XMLNS_NAMESPACE, type XmlElement } from './document.js';
 
@@ -46,9 +47,10 @@ export class XmlEditor {
   /** @param root the root element that was parsed from `bytes` */
   constructor(bytes: Uint8Array, root: XmlElement) {
     this.#utf16 = utf16Of(bytes);
-    this.#units = this.#utf16 === undefined ? decodeLatin1(bytes) : decodeUnits(bytes, this.#utf16);
-    const encoding = declaredEncoding(this.#units.slice(this.#units.indexOf('<'), 200)) ?? 'utf-8';
-    this.#isUtf8 = this.#utf16 === undefined && /^utf-?8$/i.test(encoding);
+    const mark = markedEncoding(bytes) === undefined ? '' : '\uFEFF';
+    this.#units = this.#utf16 === undefined ? codeUnitsOf(bytes) : mark + lossyText(bytes, this.#utf16);
+    const encoding = declaredEncoding(this.#units.slice(this.#units.indexOf('<'))) ?? 'utf-8';
+    this.#isUtf8 = this.#utf16 === undefined && encoding === 'utf-8';
     this.#lineEnd = /\r\n?|\n/.exec(this.#units)?.[0] ?? '\n';
     this.#findSpans(root);
     this.#indentStep = this.#indentOf(root.children[0] ?? root) || '  ';

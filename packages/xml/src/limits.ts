@@ -3,6 +3,8 @@
 export const XML_LIMITS = {
   /** The largest document, in bytes. The protocol's message size limit is much lower. */
   maxDocumentBytes: 16 * 1024 * 1024,
+  /** The characters at the start of a document in which the name of its encoding is looked for. */
+  maxDeclarationLength: 200,
   /** The maximum nesting depth of elements, where the root is level 1. This limit lets code traverse the tree recursively. */
   maxDepth: 512,
   /** Most attributes (namespace declarations included) of one element. */

@@ -4,15 +4,20 @@
  * 1. Nothing outside the document is read: a DOCTYPE is refused, so there are no entities to resolve.
  * 2. No input causes an exception: the result is a document or a fatal error. Only the caller's `XmlMeter` may throw.
  */
+import { UndecodableText } from '@grevy/protocol/text';
 import { SaxesParser, type SaxesAttributeNS } from 'saxes';
-import { unsupportedVersion } from './broken-declaration.js';
-import { decode, type Decoded } from './decode.js';
+import { decodeXml, type XmlOrigin } from './decode.js';
 import type { XmlAttribute, XmlDocument } from './document.js';
-import { describeViolation, type Fatal } from './fatal.js';
 import { XML_LIMIT_MESSAGES, XML_LIMITS } from './limits.js';
 import type { XmlMeter } from './meter.js';
-import { nameProblem } from './names.js';
+import { isMalformedName } from './names.js';
 import { TreeElement } from './tree.js';
+
+export interface Fatal {
+  /** The number of the line, which starts at 1. */
+  readonly line: number;
+  readonly message: string;
+}
 
 export type XmlParseResult =
   | { readonly ok: true; readonly document: XmlDocument }
@@ -41,35 +46,35 @@ interface Tree {
   root: TreeElement | undefined;
 }
 
-const DOCTYPE_REFUSED =
-  'DOCTYPE is disallowed when the feature "http://apache.org/xml/features/disallow-doctype-decl" set to true.';
+const VERBATIM_OR_STRAY_AMPERSAND =
+  /<!--[^]*?(?:-->|$)|<!\[CDATA\[[^]*?(?:\]\]>|$)|<\?[^]*?(?:\?>|$)|(&)(?!#?\w*(?:;|$))/g;
 
 const SUPPORTED_VERSIONS: ReadonlySet<string> = new Set(['1.0', '1.1']);
 
-/**
- * Parses a document. An error has a 1-based line and the wording of Xerces, Zeebe's XML parser, because BPMN rejections quote it.
- */
-export function parseXml(bytes: Uint8Array, meter?: XmlMeter): XmlParseResult {
+/** Parses a document. A syntax error has the message of saxes, with its line and the element that is open. */
+export function parseXml(bytes: Uint8Array, meter?: XmlMeter, origin: XmlOrigin = 'stored'): XmlParseResult {
   if (bytes.length > XML_LIMITS.maxDocumentBytes) {
     return { ok: false, fatal: { line: 1, message: XML_LIMIT_MESSAGES.documentBytes }, rest: undefined };
   }
   const tree: Tree = { root: undefined };
   try {
-    return { ok: true, document: { root: parseText(decode(bytes), tree, meter) } };
+    return { ok: true, document: { root: parseText(decodeXml(bytes, origin), tree, meter) } };
   } catch (error) {
+    if (error instanceof UndecodableText) {
+      const fatal = { line: error.line, message: `The file cannot be read: ${error.message}.` };
+      return { ok: false, fatal, rest: undefined };
+    }
     if (!(error instanceof NotWellFormed)) throw error;
     return { ok: false, fatal: error.fatal, rest: tree.root && { root: tree.root } };
   }
 }
 
-/** Parses the decodable part of the text first, because it may have a syntax error before the undecodable bytes. */
-function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): TreeElement {
-  const source = decoded.ok ? decoded.text : decoded.readable;
+function parseText(source: string, tree: Tree, meter: XmlMeter | undefined): TreeElement {
   const parser = new Parser({ xmlns: true, position: true });
   let open: TreeElement | undefined;
   let lastClosed: TreeElement | undefined;
   let depth = 0;
-  let startTag: { name: string; position: number; attributeNames: string[] } | undefined;
+  let startTag: { readonly name: string; attributes: number } | undefined;
 
   parser.on('error', (error) => {
     const finding = error.message.replace(/^\d+:\d+: /, '');
@@ -77,37 +82,30 @@ function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): T
     // has not really ended.
     const isMismatch = finding === 'unexpected close tag.';
     if (isMismatch) lastClosed?.reopen();
-    throw new NotWellFormed(
-      describeViolation({
-        finding,
-        source,
-        position: parser.position,
-        openElement: isMismatch ? lastClosed?.name : open?.name,
-        rootClosed: tree.root !== undefined && open === undefined,
-        startTag,
-      }),
-    );
+    const element = isMismatch ? lastClosed : open;
+    const place = element === undefined ? '' : ` (in <${element.name}> of line ${element.line})`;
+    const fatal = { line: parser.line, message: finding.replace(/\.?$/, () => `${place}.`) };
+    throw new NotWellFormed(strayAmpersand(source.slice(0, parser.position)) ?? fatal);
   });
   parser.on('xmldecl', ({ version = '' }) => {
     if (SUPPORTED_VERSIONS.has(version)) return;
-    throw new NotWellFormed({ line: parser.line, message: unsupportedVersion(version) });
+    throw new NotWellFormed({ line: parser.line, message: `XML version "${version}" is not supported.` });
   });
   parser.on('doctype', () => {
-    throw new NotWellFormed({ line: parser.line, message: DOCTYPE_REFUSED });
+    throw new NotWellFormed({ line: parser.line, message: 'A DOCTYPE is not allowed.' });
   });
-  const checkName = (name: string, element?: string): void => {
-    const problem = nameProblem(name, element);
-    if (problem !== undefined) throw new NotWellFormed({ line: parser.line, message: problem });
+  const checkName = (name: string): void => {
+    if (isMalformedName(name))
+      throw new NotWellFormed({ line: parser.line, message: `malformed name: ${name}.` });
   };
   parser.on('opentagstart', (tag) => {
     checkName(tag.name);
-    startTag = { name: tag.name, position: parser.position - 1, attributeNames: [] };
+    startTag = { name: tag.name, attributes: 0 };
   });
   parser.on('attribute', (attribute) => {
     if (startTag === undefined) return;
-    checkName(attribute.name, startTag.name);
-    startTag.attributeNames.push(attribute.name);
-    if (startTag.attributeNames.length > XML_LIMITS.maxAttributes) {
+    checkName(attribute.name);
+    if (++startTag.attributes > XML_LIMITS.maxAttributes) {
       throw new NotWellFormed({ line: parser.line, message: XML_LIMIT_MESSAGES.attributes(startTag.name) });
     }
   });
@@ -136,11 +134,22 @@ function parseText(decoded: Decoded, tree: Tree, meter: XmlMeter | undefined): T
   parser.on('text', appendText);
   parser.on('cdata', appendText);
 
-  parser.write(source);
-  if (!decoded.ok) throw new NotWellFormed({ line: parser.line, message: decoded.message });
-  parser.close();
-  if (tree.root === undefined) throw new NotWellFormed({ line: 1, message: 'Premature end of file.' });
+  parser.write(source).close();
+  if (tree.root === undefined)
+    throw new NotWellFormed({ line: 1, message: 'The document has no root element.' });
   return tree.root;
+}
+
+/** Finds a `&` that begins no reference. saxes reads on to the next `;` or to the end of the file, and reports that line. */
+function strayAmpersand(read: string): Fatal | undefined {
+  for (const { 1: ampersand, index } of read.matchAll(VERBATIM_OR_STRAY_AMPERSAND)) {
+    if (ampersand === undefined) continue;
+    return {
+      line: read.slice(0, index).split(/\r\n|\r|\n/).length,
+      message: 'A "&" must be written as "&amp;".',
+    };
+  }
+  return undefined;
 }
 
 function toAttribute(attribute: SaxesAttributeNS): XmlAttribute {

@@ -1,4 +1,5 @@
 /** Reads a document that must be well-formed and valid against a schema, or reports its first error. */
+import type { XmlOrigin } from './decode.js';
 import type { XmlDocument } from './document.js';
 import type { XmlMeter } from './meter.js';
 import { parseXml } from './parse.js';
@@ -17,8 +18,13 @@ export interface XmlProblem {
 }
 
 /** Parses and validates a document. If it is malformed, a schema violation earlier in the text is reported instead. */
-export function readXml(bytes: Uint8Array, schema: Schema, meter?: XmlMeter): XmlReadResult {
-  const parsed = parseXml(bytes, meter);
+export function readXml(
+  bytes: Uint8Array,
+  schema: Schema,
+  meter?: XmlMeter,
+  origin?: XmlOrigin,
+): XmlReadResult {
+  const parsed = parseXml(bytes, meter, origin);
   const document = parsed.ok ? parsed.document : parsed.rest;
   const violation = document && validate(document, schema);
   if (violation !== undefined) return { ok: false, problem: { severity: 'error', ...violation } };

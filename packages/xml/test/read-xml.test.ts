@@ -31,14 +31,12 @@ describe('the first problem of a document', () => {
 
   it('is the malformed place if what stands before it is valid so far', () => {
     expect(problemOf('<item id="a" see="b"/>\n<item id="c"></list>')).toBe(
-      'fatal 3: The element type "item" must be terminated by the matching end-tag "</item>".',
+      'fatal 3: unexpected close tag (in <item> of line 3).',
     );
   });
 
   it('is not what is still missing where the document breaks off', () => {
-    expect(problemOf('')).toBe('fatal 2: XML document structures must start and end within the same entity.');
-    expect(problemOf('text')).toBe(
-      'fatal 2: XML document structures must start and end within the same entity.',
-    );
+    expect(problemOf('')).toBe('fatal 2: unclosed tag: list (in <list> of line 1).');
+    expect(problemOf('text')).toBe('fatal 2: unclosed tag: list (in <list> of line 1).');
   });
 });

@@ -190,9 +190,9 @@ describe('the first violation', () => {
     });
   });
 
-  it('of several dangling references is the one that comes first in a hash set', () => {
+  it('of several dangling references is the one that comes first in the document', () => {
     expect(check('<u:book see="x"/><u:book see="a"/>')).toBe(
-      "3: cvc-id.1: There is no ID/IDREF binding for IDREF 'a'.",
+      "3: cvc-id.1: There is no ID/IDREF binding for IDREF 'x'.",
     );
   });
 });

@@ -1,6 +1,6 @@
 /** The request that corrects variables for the steps with incidents, and its result (spec 13 §9.7). */
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
-import { MAX_REFRESHED_COPIES } from '../limits.js';
+import { MAX_CHECKED_CASES, MAX_REFRESHED_COPIES } from '../limits.js';
 import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { choice, document, flag, int64, key, text } from '../schema/scalars.js';
@@ -19,14 +19,14 @@ export const correctionRequest = object(
     refresh: optional(listOf(text, MAX_REFRESHED_COPIES)),
     /**
      * Whether to recompute the variables that mappings and call activities have copied from the corrected ones, in running steps
-     * and called processes. A copy that has been changed since is kept.
+     * and called processes. The default is true. The copies around failed steps are refreshed in any case.
      */
     refreshCopies: optional(flag),
     /**
      * Applies the correction even if its result looks like a mistake (see `isOverridable` of `@grevy/protocol/correction-words`).
      */
     force: optional(flag),
-    /** Requests a response that has only `changes`. Servers support this since 1.5. */
+    /** Requests a response that has only `changes`. */
     reportChanges: optional(flag),
     /** Requests the same full response that a dry run returns. */
     reportResult: optional(flag),
@@ -107,6 +107,25 @@ export const correctionResult = object({
   steps: optional(listOf(correctedStep)),
   /** Whether there are more incidents than `steps`. */
   hasMoreSteps: optional(flag),
+});
+
+/** The body of `POST /grevy/incidents/correction/dry-run`, which tries an empty correction in each case. */
+export const caseChecksRequest = object(
+  {
+    cases: listOf(
+      object(
+        { incidentKey: key, otherIncidentKeys: optional(listOf(key, MAX_CORRECTED_INCIDENTS - 1)) },
+        'refused',
+      ),
+      MAX_CHECKED_CASES,
+    ),
+  },
+  'refused',
+);
+
+/** One item for each case, in the order of the request. */
+export const caseChecksResult = object({
+  items: listOf(object({ changes: listOf(correctedVariable), kept: listOf(keptValue), hasMoreKept: flag })),
 });
 
 type AnyCorrectionResult = Result<typeof correctionResult>;

@@ -48,6 +48,12 @@ export const readyRoleRequest = object({
   messages: optional(listOf(text)),
 });
 
+/** If a revocation has `confirmedScopes`, it is rejected rather than remove any other scope. */
+export const revocationRequest = object({
+  ...readyRoleRequest.fields,
+  confirmedScopes: optional(roleScopes),
+});
+
 /** The scopes that a grant or revocation has changed. The list is empty if no change was needed. */
 export const readyRoleChange = object({ changedScopes: roleScopes });
 

@@ -19,20 +19,27 @@ export const jobPolicyScope = object(
 
 const rate = object({ activations: integer, periodMs: decimal });
 
-export const jobPolicyRequest = object(
-  {
-    ...jobPolicyScope.fields,
-    backoff: optional(
-      object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
-    ),
-    maxTimeouts: optional(integer),
-    /** Whether the policy pauses its jobs. If the field is omitted, a paused policy stays paused. */
-    paused: optional(flag),
-    maxActive: optional(integer),
-    rate: optional(rate),
-  },
+const SETTINGS = {
+  backoff: optional(
+    object({ initialDelayMs: decimal, factor: optional(decimal), maxDelayMs: optional(decimal) }),
+  ),
+  maxTimeouts: optional(integer),
+  /** Whether the policy pauses its jobs. If the field is omitted, a paused policy stays paused. */
+  paused: optional(flag),
+  maxActive: optional(integer),
+  rate: optional(rate),
+};
+
+/**
+ * The request that deletes a policy. `expected` has the settings as the caller has read them, and the request is rejected if they
+ * have changed since. A limit that it omits must not be set, and an omitted `paused` is not compared.
+ */
+export const jobPolicyDeletionRequest = object(
+  { ...jobPolicyScope.fields, expected: optional(object(SETTINGS, 'refused')) },
   'refused',
 );
+
+export const jobPolicyRequest = object({ ...jobPolicyDeletionRequest.fields, ...SETTINGS }, 'refused');
 
 export const jobPolicy = object({
   tenantId: text,
@@ -41,14 +48,16 @@ export const jobPolicy = object({
   elementId: nullable(text),
   backoff: nullable(object({ initialDelayMs: decimal, factor: decimal, maxDelayMs: decimal })),
   maxTimeouts: nullable(integer),
-  paused: flag,
   maxActive: nullable(integer),
   rate: nullable(rate),
+  paused: flag,
 });
 
 export type JobPolicy = Result<typeof jobPolicy>;
 
-export function jobPolicyResult(value: Omit<JobPolicyValue, 'keepsPause' | 'limitKey'>): JobPolicy {
+export function jobPolicyResult(
+  value: Omit<JobPolicyValue, 'keepsPause' | 'limitKey' | 'expected'>,
+): JobPolicy {
   const { initialBackoffMs: initialDelayMs, maxBackoffMs: maxDelayMs, rateActivations: activations } = value;
   return {
     tenantId: value.tenantId,

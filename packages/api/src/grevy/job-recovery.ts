@@ -1,5 +1,5 @@
 /** The requests that end the backoffs of jobs or release the jobs of a worker, and their result (spec 38 §5). */
-import { object } from '../schema/composites.js';
+import { listOf, object } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { int64, key, text } from '../schema/scalars.js';
 import { optional } from '../schema/schema.js';
@@ -28,7 +28,11 @@ export const retryNowRequest: typeof retryNowFields = {
   shape: (components) => ({ oneOf: RETRY_NOW_FORMS.map((form) => form.shape(components)) }),
 };
 
-export const releaseJobsRequest = object({ worker: text, ...FILTER }, 'refused');
+/** If a release has `confirmedJobs`, it leaves every other job alone, and also a listed job that has another deadline by now. */
+export const releaseJobsRequest = object(
+  { worker: text, ...FILTER, confirmedJobs: optional(listOf(object({ jobKey: key, deadline: int64 }))) },
+  'refused',
+);
 
 export const recoveredJobs = object({ count: int64 });
 

@@ -2,7 +2,7 @@
 import { listOf, object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { date, flag, int64, integer, text } from '../schema/scalars.js';
-import { nullable, optional } from '../schema/schema.js';
+import { nullable } from '../schema/schema.js';
 import { jobPolicy } from './job-policies.js';
 
 export const jobTypeStatus = object({
@@ -24,8 +24,8 @@ export const jobTypeStatus = object({
   processDefinitionName: nullable(text),
   elementId: text,
   elementName: text,
-  /** The tenant of the job that `processDefinitionId` and `elementId` describe. A server of 1.0.0 does not send it. */
-  tenantId: optional(text),
+  /** The tenant of the job that `processDefinitionId` and `elementId` describe. */
+  tenantId: text,
 });
 
 export type JobTypeStatus = Result<typeof jobTypeStatus>;

@@ -1,18 +1,11 @@
 /** A migration in which the engine maps the elements with equal ids, and its dry run. */
-import {
-  CHANGED_EVENT_PROPERTIES,
-  KEPT_PROPERTIES,
-  MIGRATION_REMEDIES,
-  type MigrationReport,
-  TOKEN_CONFLICTS,
-} from '@grevy/protocol';
-import { processInstanceResource } from '../resources/process-instances.js';
+import { KEPT_PROPERTIES, MIGRATION_REMEDIES, type MigrationReport, TOKEN_CONFLICTS } from '@grevy/protocol';
 import { listOf, object } from '../schema/composites.js';
-import { targets } from '../schema/filter.js';
 import type { Result } from '../schema/result.js';
 import { choice, flag, integer, key, text } from '../schema/scalars.js';
 import { nullable, optional } from '../schema/schema.js';
 import { batchOperationCreatedFields } from '../types/batch-operations.js';
+import { BATCH_SELECTION } from '../types/process-instances.js';
 
 const planFields = {
   targetProcessDefinitionKey: key,
@@ -30,11 +23,13 @@ const planFields = {
    */
   resubscribeElementIds: optional(listOf(text), []),
   /** The elements of the target whose jobs are recreated if the target defines them differently in any way. */
-  recreateJobElementIds: optional(listOf(text)),
+  recreateJobElementIds: optional(listOf(text), []),
   /** User tasks of the target whose open tasks get the target's form. */
   replaceFormElementIds: optional(listOf(text), []),
   /** Native user tasks of the target whose open tasks get the properties that the target has changed. */
   updateTaskElementIds: optional(listOf(text), []),
+  /** A conflict that repeats, skips or strands work rejects the migration of an instance, unless this list has its ID. */
+  acceptedConflictIds: optional(listOf(text), []),
 };
 
 export const automaticMigration = object({
@@ -44,7 +39,7 @@ export const automaticMigration = object({
 });
 
 export const automaticBatchMigration = object({
-  filter: targets(processInstanceResource.filter),
+  ...BATCH_SELECTION,
   ...planFields,
 });
 
@@ -56,19 +51,6 @@ const instanceFields = {
 
 /** A group of instances whose migration the engine would reject for the same reason. */
 const migrationRejection = object({ reason: text, ...instanceFields });
-
-/** The instances in which a mapped catch event keeps a subscription that differs from the target model. */
-const changedEvent = object({
-  /** The ID of the element in the target process. */
-  elementId: text,
-  property: choice(...CHANGED_EVENT_PROPERTIES),
-  kept: text,
-  target: text,
-  ...instanceFields,
-});
-
-/** The instances in which a job keeps a type that differs from the type in the target model. */
-const changedJob = object({ elementId: text, kept: text, target: text, ...instanceFields });
 
 /** The instances in which an element or an event keeps a property value that differs from the target model. */
 const keptProperty = object({
@@ -126,13 +108,14 @@ const tokenConflict = object({
   kind: choice(...TOKEN_CONFLICTS),
   /**
    * The element at which the conflict occurs. Depending on `kind`, it is the join that would wait for ever, the element of the
-   * first of two tokens that are never joined, the step that would be repeated or skipped, or the process that is too large to
-   * check.
+   * first of two tokens that are never joined, the step that would be repeated or skipped, the process that is too large to
+   * check, or the completed activity that would not be compensated.
    */
   elementId: text,
   /**
    * For a join that would wait for ever, the last element of the branch that gets no token. For two tokens that would never be
-   * joined, the element of the second token.
+   * joined, the element of the second token. For a lost compensation, its boundary event in the old version, and for a new one,
+   * its handler.
    */
   otherElementId: text,
   /** The first elements that would run twice, once for each of two tokens that are never joined. */
@@ -143,6 +126,8 @@ const tokenConflict = object({
    */
   activateIds: listOf(text),
   terminateIds: listOf(text),
+  /** For a lost compensation, the boundary event of the target to which the old one can probably be mapped. Otherwise empty. */
+  suggestedElementId: text,
   ...instanceFields,
 });
 
@@ -157,19 +142,9 @@ const conflict = object({ id: text, message: text, count: integer });
 
 const reportFields = {
   tokenConflicts: listOf(tokenConflict),
-  /** The number of instances whose tokens were not checked, which happens during a rolling upgrade. */
-  instancesWithUncheckedTokens: integer,
   keptProperties: listOf(keptProperty),
-  /**
-   * The number of instances for which only the events and job types, and no other properties, were compared with the target
-   * process. This happens during a rolling upgrade.
-   */
-  partlyComparedInstances: integer,
-  /** The events that would fire at once after the migration. During a rolling upgrade, this list is empty. */
+  /** The events that would fire at once after the migration. */
   immediateEvents: listOf(immediateEvent),
-  /** `changedEvents` and `changedJobs` repeat the part of `keptProperties` that earlier releases reported. */
-  changedEvents: listOf(changedEvent),
-  changedJobs: listOf(changedJob),
 };
 
 export const migrationResult = object(reportFields);
@@ -194,9 +169,12 @@ export const migrationDryRun = object({
   /** The number of migratable instances for which the checks behind `missingVariables` and `keptModels` were skipped. */
   instancesWithUncheckedVariables: integer,
   uncheckedVariableReasons: listOf(text),
+  /** Both counts are always 0. The command line of 1.7 takes their absence to mean that no instance was checked. */
+  partlyComparedInstances: integer,
+  instancesWithUncheckedTokens: integer,
   conflicts: listOf(conflict),
   /**
-   * For each migratable instance whose tokens were checked, a fingerprint of its state. If a migration request includes the
+   * For each migratable instance, a fingerprint of its state. If a migration request includes the
    * fingerprint, it is rejected if the instance has advanced since this dry run.
    */
   fingerprints: listOf(object({ processInstanceKey: key, fingerprint: text })),
@@ -205,7 +183,6 @@ export const migrationDryRun = object({
 });
 
 export type MigrationRejection = Result<typeof migrationRejection>;
-export type ChangedJob = Result<typeof changedJob>;
 export type KeptProperty = Result<typeof keptProperty>;
 export type TokenConflict = Result<typeof tokenConflict>;
 export type ImmediateEvent = Result<typeof immediateEvent>;
@@ -233,74 +210,33 @@ export function resultOfReport(processInstanceKey: string, report: MigrationRepo
     count: 1,
     processInstanceKeys: [processInstanceKey],
   });
-  const keptProperties = report.keptProperties.map(counted);
   return groupedByChange([
     {
       tokenConflicts: report.tokenConflicts.map(counted),
-      instancesWithUncheckedTokens: report.reportsTokenConflicts ? 0 : 1,
+      keptProperties: report.keptProperties.map(counted),
       immediateEvents: report.immediateEvents.map(counted),
-      changedEvents: report.changedEvents.map(counted),
-      changedJobs: report.changedJobs.map(counted),
-      ...(report.reportsKeptProperties ? { keptProperties } : { partlyComparedInstances: 1 }),
     },
   ]);
 }
 
-/** Merges results into one entry per change, most frequent first. The results of an older server lack some lists. */
+/** Merges results into one entry per change, most frequent first. */
 export function groupedByChange(results: readonly Partial<MigrationResult>[]): MigrationResult {
-  const events = results.flatMap(({ changedEvents = [] }) => changedEvents);
-  const jobs = results.flatMap(({ changedJobs = [] }) => changedJobs);
-  const likenessOf = ({ elementId, kept, target }: ChangedJob) => JSON.stringify([elementId, kept, target]);
   return {
     tokenConflicts: grouped(
       results.flatMap(({ tokenConflicts = [] }) => tokenConflicts),
       ({ kind, elementId, otherElementId, activateIds, terminateIds }) =>
         JSON.stringify([kind, elementId, otherElementId, activateIds, terminateIds]),
     ),
-    instancesWithUncheckedTokens: results.reduce(
-      (sum, each) => sum + (each.instancesWithUncheckedTokens ?? 0),
-      0,
+    keptProperties: grouped(
+      results.flatMap(({ keptProperties = [] }) => keptProperties),
+      ({ elementId, property, name, kept, target, remedy, remedyElementId }) =>
+        JSON.stringify([elementId, property, name, kept, target, remedy, remedyElementId]),
     ),
-    keptProperties: grouped(results.flatMap(keptPropertiesOf), (each) =>
-      [each.property, each.name, each.remedy, each.remedyElementId, likenessOf(each)].join(),
-    ),
-    partlyComparedInstances: results.reduce((sum, each) => sum + (each.partlyComparedInstances ?? 0), 0),
     immediateEvents: grouped(
       results.flatMap(({ immediateEvents = [] }) => immediateEvents),
       ({ elementId }) => elementId,
     ),
-    changedEvents: grouped(events, (event) => event.property + likenessOf(event)),
-    changedJobs: grouped(jobs, likenessOf),
   };
-}
-
-/**
- * Returns the model properties for which migrated instances keep their old values. A server of version 1.4 does not report this
- * list, so it is derived from the result's changed events and jobs. Such a server also does not say which element to restart to
- * get the new value, so the changed element itself is used.
- */
-function keptPropertiesOf({
-  keptProperties,
-  changedEvents = [],
-  changedJobs = [],
-}: Partial<MigrationResult>): readonly KeptProperty[] {
-  const named = (change: ChangedJob) => ({ ...change, name: '', remedyElementId: change.elementId });
-  return (
-    keptProperties ?? [
-      ...changedEvents.map(({ property, ...event }): KeptProperty => {
-        return {
-          ...named(event),
-          property,
-          remedy: property === 'CORRELATION_KEY' ? 'RESTART' : 'RESUBSCRIBE',
-        };
-      }),
-      ...changedJobs.map((job): KeptProperty => ({
-        ...named(job),
-        property: 'JOB_TYPE',
-        remedy: 'RECREATE_JOB',
-      })),
-    ]
-  );
 }
 
 /**

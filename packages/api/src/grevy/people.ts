@@ -7,6 +7,7 @@ import type { Result } from '../schema/result.js';
 import { choice, date, flag, integer, key, searchText, text } from '../schema/scalars.js';
 import { nullable, optional, type Read } from '../schema/schema.js';
 import { pageLimit } from '../schema/search-request.js';
+import { EXPECTED_ATTRIBUTES } from '../types/user-tasks.js';
 
 export const namesRequest = object(
   {
@@ -93,4 +94,4 @@ export const recipients = object({
 
 export type Recipients = Result<typeof recipients>;
 
-export const groupAssignmentRequest = object({ groupId: text }, 'refused');
+export const groupAssignmentRequest = object({ groupId: text, ...EXPECTED_ATTRIBUTES }, 'refused');

@@ -38,6 +38,8 @@ const details = object({
   errorMessage: optional(text),
   /** The instance in which `errorMessage` occurred. */
   processInstanceKey: optional(key),
+  /** The incident that has `errorMessage`. */
+  incidentKey: optional(key),
   /** Whether all incidents of the problem have exactly the message `errorMessage`. */
   hasOneMessage: optional(flag),
   /** The ID of the incidents' cause. It is absent if it could reveal the value of a masked variable. */

@@ -2,7 +2,14 @@
  * The data from the history about an instance that is to be restarted (ADR 320). The read model passes this data to the gateway,
  * which plans the restart. Its values are unmasked, so no response may contain it.
  */
-import type { BpmnElementType, ErrorType, JobKind, JobListenerEventType } from '@grevy/protocol';
+import type {
+  BpmnElementType,
+  ErrorType,
+  JobKind,
+  JobListenerEventType,
+  RestoredElement,
+  UserTaskAttributes,
+} from '@grevy/protocol';
 import type { RestartPoint } from './restart.js';
 
 /** Variables as pairs of name and value. A value is JSON text, or null if the history has kept only its beginning. */
@@ -33,11 +40,8 @@ export interface RestartSource {
     readonly type: BpmnElementType;
     readonly variables: SourceVariables;
   } | null;
-  /**
-   * Set if a message with a correlation key started the source instance. Only one instance may run for that key, and `holderKey`
-   * is the key of the one that is running at present, if any.
-   */
-  readonly messageLock: { readonly holderKey: string | null } | null;
+  /** Set if a message with a correlation key started the source instance. Only one instance may run for that key. */
+  readonly messageLock: { readonly correlationKey: string } | null;
   /** The position at which the cancellation began. */
   readonly position: number;
   /**
@@ -52,8 +56,8 @@ export interface RestartSource {
    * from a masked variable, the read model needs it to keep hiding it in the new instance.
    */
   readonly repeatedValues: string;
-  /** Further facts about the source instance. They are missing if a broker of 1.6 has read it. */
-  readonly details?: SourceDetails;
+  /** Further facts about the source instance. */
+  readonly details: SourceDetails;
 }
 
 export interface SourceDetails {
@@ -110,7 +114,7 @@ export interface SourceStep {
 /** What has happened on all partitions since the instance that is to be restarted has ended, as far as it affects the restart. */
 export interface SinceCancellation {
   /**
-   * The key of the first other root instance of the process that has since started with the same business ID. The list is empty
+   * The key of another root instance of the process that has the same business ID, and ran beside or after the source. The list is empty
    * if there is none.
    */
   readonly sameBusinessId: readonly string[];
@@ -118,7 +122,10 @@ export interface SinceCancellation {
   readonly messages: readonly (Omit<AwaitedMessage, 'correlationKey'> & { readonly isBuffered: boolean })[];
 }
 
-/** An element instance that was active when the cancellation began. */
+/**
+ * An element instance that was active when the cancellation began. A broker of 1.7 reports neither `isRestored`, `timers`,
+ * `wasRescheduled` and `jobPriority`, nor the attributes of a task.
+ */
 export interface CanceledElement {
   readonly key: number;
   /** The key of the enclosing scope, or null for the process. */
@@ -126,14 +133,27 @@ export interface CanceledElement {
   readonly elementId: string;
   readonly type: BpmnElementType;
   readonly since: number;
+  /** Whether a restart has created the element instance, so that its earlier life is in the history of another instance. */
+  readonly isRestored?: boolean;
   readonly variables: SourceVariables;
+  /** The element's timers. It is null if a release before 2.0 projected the cancellation. */
+  readonly timers: RestoredElement['timers'] | null;
+  /** Whether an operator has given one of the element's timers another due date. */
+  readonly wasRescheduled?: boolean;
+  /** The priority of the element's own job. */
+  readonly jobPriority: number;
   /** The sequence flow of each token that waited at a join. It is null if a release before 1.6 projected the cancellation. */
   readonly sequenceFlowIds: readonly string[] | null;
   /** Whether the element was already terminating before the cancellation, or null if that is unknown. */
   readonly wasTerminating: boolean | null;
   readonly jobs: readonly SourceJobs[];
   readonly incident: { readonly errorType: ErrorType; readonly isOfJob: boolean } | null;
-  readonly userTask: { readonly isCompleted: boolean; readonly assignee: string } | null;
+  /** Only gateways of 1.7 read `assignee`. */
+  readonly userTask: {
+    readonly isCompleted: boolean;
+    readonly assignee: string;
+    readonly attributes: UserTaskAttributes;
+  } | null;
   readonly called: 'COMPLETED' | 'TERMINATED' | null;
   readonly subscriptions: readonly {
     readonly elementId: string;

@@ -38,7 +38,6 @@ const difference = object({
     'INCIDENT',
     'EVALUATED_AGAIN',
     'COMPENSATION_LOST',
-    'MESSAGE_LOCK',
     'MIGRATED',
     'SUSPENDED',
     'OLD_CORRELATION_KEY',

@@ -54,8 +54,8 @@ export const instanceGroup = object({
     }),
   ),
   jobs: listOf(object({ type: text, elementId: text })),
-  /** The forms of open tasks and the versions of running called instances. A broker of 1.3 does not report them. */
-  openLinks: nullable(listOf(openLink)),
+  /** The forms of open tasks and the versions of running called instances. */
+  openLinks: listOf(openLink),
   /**
    * The type of the value at each requested variable path that exists in the process scope. A masked value has the type
    * `unknown`.

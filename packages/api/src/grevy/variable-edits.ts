@@ -76,12 +76,12 @@ export const variableEditsRequest = object(
     ifMissing: optional(flag),
     /**
      * Whether to recompute the copies of the edited variables, such as the mapped inputs of running steps and the variables of
-     * called processes. A copy that was modified after it was made is kept.
+     * called processes. The default is true.
      */
     refreshCopies: optional(flag),
     /**
-     * Applies the edits even if a running multi-instance loop would then process an item twice, skip an item, or process a
-     * removed item.
+     * Applies edits that would be rejected as a likely mistake. If they change the length or the order of a running loop's list,
+     * no copy follows them.
      */
     force: optional(flag),
     operationReference: optional(int64),
@@ -117,7 +117,7 @@ export const keptValue = object({
   /**
    * Where the old value remains:
    * - COPY: the input or loop item `name` of a running element
-   * - CALLED_PROCESS: the variable `name` of a called process, which may write it back when it ends
+   * - CALLED_PROCESS: the variable `name` of a called process
    * - SOURCE: the variable `name`, of which only a copy was changed
    * - CALLER: the variable `name` of a calling process that the sender may not update; `elementId` is the called process
    * - JOB: the variable `name` in a job that a worker has activated
@@ -139,7 +139,7 @@ export const keptValue = object({
   elementId: text,
   scopeKey: key,
   count: integer,
-  /** Whether sending the request with `refreshCopies` would replace this old value with the new one. */
+  /** Whether only `"refreshCopies": false` keeps this value from being replaced. */
   isRefreshable: flag,
   /**
    * The affected items of a multi-instance loop, and their problem. `NamedRows` of `@grevy/protocol/correction-reason` explains
@@ -148,9 +148,11 @@ export const keptValue = object({
   rows: optional(object({ problem: choice(...ROW_PROBLEMS), names: listOf(text), count: integer })),
   /**
    * Whether the finding is uncertain. For the kind RESULT, the step may not have read the changed field. For CALLED_PROCESS, the
-   * called process may have changed the value itself.
+   * called process may have changed the value itself. For LOOP, a forced change may make the loop repeat or skip rows.
    */
   isUncertain: optional(flag),
+  /** For CALLED_PROCESS, whether the call activity takes the old value back when the process ends. */
+  isReturned: optional(flag),
 });
 
 export type KeptValue = Result<typeof keptValue>;

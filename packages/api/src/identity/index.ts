@@ -9,3 +9,4 @@ export * from './security-notes.js';
 export type { Membership } from '@grevy/identity';
 export type { ContainerType, OwnerType, PermissionOn, ResourceType, UserTaskProperty } from '@grevy/protocol';
 export * from './people-requests.js';
+export { ADMIN_ROLE_ID, DEFAULT_ID_PATTERN } from '@grevy/identity/default-identities';

@@ -3,13 +3,13 @@
  * checked in advance.
  */
 import { READY_ROLES } from '@grevy/identity';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 
 /**
  * Appends advice to a permission error if the role operator has the missing permission. Any other message is returned unchanged.
  */
-export function withPermissionAdvice(message: string): string {
-  const [, permission = '', resourceType] =
-    /^Unauthorized to perform operation '(\w+)' on resource '(\w+)'(?: \(FORBIDDEN\))?$/.exec(message) ?? [];
+export function withPermissionAdvice(message: string, reason = errorReasonOf(message)): string {
+  const [permission = '', resourceType] = reason?.kind === 'READ_FORBIDDEN' ? reason.values : [];
   const isOfOperator = READY_ROLES.operator.rows.some(
     (row) => row.resourceType === resourceType && row.permissions.includes(permission),
   );

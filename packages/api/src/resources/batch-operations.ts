@@ -1,8 +1,8 @@
 /** Batch operations. */
 import { basicComparisons, choiceComparisons, textComparisons } from '../schema/comparisons.js';
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject } from '../schema/composites.js';
 import { choice, date, integer, text } from '../schema/scalars.js';
-import { named, nullable, type Read } from '../schema/schema.js';
+import { nullable, type Read } from '../schema/schema.js';
 import {
   AUDIT_LOG_ACTOR_TYPES,
   BATCH_OPERATION_STATES,
@@ -11,14 +11,11 @@ import {
 import { choiceField } from './choice-field.js';
 import { resource } from './resource.js';
 
-const batchOperationError = named(
-  'BatchOperationError',
-  object({
-    partitionId: integer,
-    type: choice('QUERY_FAILED', 'RESULT_BUFFER_SIZE_EXCEEDED'),
-    message: text,
-  }),
-);
+const batchOperationError = namedObject('BatchOperationError', {
+  partitionId: integer,
+  type: choice('QUERY_FAILED', 'RESULT_BUFFER_SIZE_EXCEEDED'),
+  message: text,
+});
 
 export const batchOperationResource = resource(
   { filter: 'BatchOperationFilter', searchResult: 'BatchOperationResponse' },

@@ -3,10 +3,10 @@
  * value's JSON text.
  */
 import { contentComparisons, textComparisons } from '../schema/comparisons.js';
-import { mapOf, object } from '../schema/composites.js';
+import { mapOf, namedObject } from '../schema/composites.js';
 import { entryConditions } from '../schema/filter.js';
 import { anyJson, choice, flag, text, textOrNumber } from '../schema/scalars.js';
-import { named, nullable, optional, type Read } from '../schema/schema.js';
+import { nullable, optional, type Read } from '../schema/schema.js';
 import { choiceField } from './choice-field.js';
 import { resource } from './resource.js';
 
@@ -37,12 +37,14 @@ export type ClusterVariable = Read<typeof clusterVariableResource.searchResult>;
 /** A cluster variable whose value is never truncated. */
 export type WholeClusterVariable = Read<typeof clusterVariableResource.getResult>;
 
-export const createClusterVariableRequest = named(
-  'CreateClusterVariableRequest',
-  object({ name: text, value: anyJson, metadata: optional(metadata), kind: optional(choice(...KINDS)) }),
-);
+export const createClusterVariableRequest = namedObject('CreateClusterVariableRequest', {
+  name: text,
+  value: anyJson,
+  metadata: optional(metadata),
+  kind: optional(choice(...KINDS)),
+});
 
-export const updateClusterVariableRequest = named(
-  'UpdateClusterVariableRequest',
-  object({ value: anyJson, metadata: optional(metadata) }),
-);
+export const updateClusterVariableRequest = namedObject('UpdateClusterVariableRequest', {
+  value: anyJson,
+  metadata: optional(metadata),
+});

@@ -6,40 +6,31 @@ import {
   keyComparisons,
   textComparisons,
 } from '../schema/comparisons.js';
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject } from '../schema/composites.js';
 import { choice, date, integer, key, text } from '../schema/scalars.js';
-import { named, nullable, type Read } from '../schema/schema.js';
+import { nullable, type Read } from '../schema/schema.js';
 import { DECISION_DEFINITION_TYPES, DECISION_INSTANCE_STATES } from '../types/enumerations.js';
 import { resource } from './resource.js';
 
-export const evaluatedDecisionInputItem = named(
-  'EvaluatedDecisionInputItem',
-  object({
-    inputId: text,
-    inputName: text,
-    inputValue: text,
-  }),
-);
+export const evaluatedDecisionInputItem = namedObject('EvaluatedDecisionInputItem', {
+  inputId: text,
+  inputName: text,
+  inputValue: text,
+});
 
-export const evaluatedDecisionOutputItem = named(
-  'EvaluatedDecisionOutputItem',
-  object({
-    outputId: text,
-    outputName: text,
-    outputValue: text,
-    ruleId: nullable(text),
-    ruleIndex: nullable(integer),
-  }),
-);
+export const evaluatedDecisionOutputItem = namedObject('EvaluatedDecisionOutputItem', {
+  outputId: text,
+  outputName: text,
+  outputValue: text,
+  ruleId: nullable(text),
+  ruleIndex: nullable(integer),
+});
 
-export const matchedDecisionRuleItem = named(
-  'MatchedDecisionRuleItem',
-  object({
-    ruleId: text,
-    ruleIndex: integer,
-    evaluatedOutputs: listOf(evaluatedDecisionOutputItem),
-  }),
-);
+export const matchedDecisionRuleItem = namedObject('MatchedDecisionRuleItem', {
+  ruleId: text,
+  ruleIndex: integer,
+  evaluatedOutputs: listOf(evaluatedDecisionOutputItem),
+});
 
 export const decisionInstanceResource = resource(
   {

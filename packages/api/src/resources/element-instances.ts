@@ -1,5 +1,5 @@
 /** Element instances. */
-import { dateComparisons, textComparisons } from '../schema/comparisons.js';
+import { dateComparisons, keyComparisons, textComparisons } from '../schema/comparisons.js';
 import { choice, date, flag, key, text } from '../schema/scalars.js';
 import { nullable, type Read } from '../schema/schema.js';
 import { ELEMENT_INSTANCE_STATES, ELEMENT_TYPES } from '../types/enumerations.js';
@@ -25,13 +25,14 @@ export const elementInstanceResource = resource(
     isOutcomeUnknown: { result: flag, filter: flag },
     hasIncident: { result: flag, filter: flag },
     tenantId: { result: text, filter: text, sort: true },
-    elementInstanceKey: { result: key, filter: key, sort: true },
+    elementInstanceKey: { result: key, filter: keyComparisons, sort: true },
     processInstanceKey: { result: key, filter: key, sort: true },
     processDefinitionKey: { result: key, filter: key, sort: true },
     incidentKey: { result: nullable(key), filter: key, sort: true },
     startDate: { result: date, filter: dateComparisons, sort: true },
     endDate: { result: nullable(date), filter: dateComparisons, sort: true },
-    elementInstanceScopeKey: { filter: key },
+    /** The enclosing element instance or process instance. The result is a Grevy extension, which a broker of 1.7 omits. */
+    elementInstanceScopeKey: { result: key, filter: key },
     rootProcessInstanceKey: { result: nullable(key) },
   },
 );

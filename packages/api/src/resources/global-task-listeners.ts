@@ -1,9 +1,9 @@
 /** The API's schemas for global task listeners. */
 import { choiceComparisons, integerComparisons, textComparisons } from '../schema/comparisons.js';
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject } from '../schema/composites.js';
 import { itemConditions } from '../schema/filter.js';
 import { choice, flag, integer, text } from '../schema/scalars.js';
-import { named, optional, type Read } from '../schema/schema.js';
+import { optional, type Read } from '../schema/schema.js';
 import { choiceField } from './choice-field.js';
 import { resource } from './resource.js';
 
@@ -36,9 +36,9 @@ const SETTABLE = {
   priority: optional(integer),
 };
 
-export const createGlobalTaskListenerRequest = named(
-  'CreateGlobalTaskListenerRequest',
-  object({ id: text, ...SETTABLE }),
-);
+export const createGlobalTaskListenerRequest = namedObject('CreateGlobalTaskListenerRequest', {
+  id: text,
+  ...SETTABLE,
+});
 
-export const updateGlobalTaskListenerRequest = named('UpdateGlobalTaskListenerRequest', object(SETTABLE));
+export const updateGlobalTaskListenerRequest = namedObject('UpdateGlobalTaskListenerRequest', SETTABLE);

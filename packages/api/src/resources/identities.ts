@@ -1,7 +1,7 @@
 /** Users, groups, roles, tenants, mapping rules and authorizations. They are searched in the gateway's copy, not in the read model. */
 import { OWNER_TYPES, RESOURCE_PERMISSIONS } from '@grevy/protocol';
 import { textComparisons } from '../schema/comparisons.js';
-import { eitherOf, listOf, object } from '../schema/composites.js';
+import { eitherOf, type Fields, listOf, namedObject, object } from '../schema/composites.js';
 import { oneOfValues } from '../schema/filter.js';
 import { choice, flag, key, text } from '../schema/scalars.js';
 import { named, nullable, optional, type Read } from '../schema/schema.js';
@@ -60,14 +60,11 @@ export const authorizationResource = resource(
   },
 );
 
-export const ownAuthorizationSearchResult = named(
-  'OwnAuthorizationSearchResult',
-  object({
-    authorizationsEnabled: flag,
-    items: listOf(authorizationResource.searchResult),
-    page: searchQueryPageResponse,
-  }),
-);
+export const ownAuthorizationSearchResult = namedObject('OwnAuthorizationSearchResult', {
+  authorizationsEnabled: flag,
+  items: listOf(authorizationResource.searchResult),
+  page: searchQueryPageResponse,
+});
 
 /** The API resources for the members of a group, role or tenant. Their searches return only each member's id. */
 export const userMemberResource = resource({}, { username: { result: text, sort: true } });
@@ -75,35 +72,50 @@ export const clientMemberResource = resource({}, { clientId: { result: text, sor
 export const groupMemberResource = resource({}, { groupId: { result: text, sort: true } });
 
 export type UserResult = Read<typeof userResource.searchResult>;
-export type GroupResult = Read<typeof groupResource.searchResult>;
-export type RoleResult = Read<typeof roleResource.searchResult>;
-export type TenantResult = Read<typeof tenantResource.searchResult>;
 export type MappingRuleResult = Read<typeof mappingRuleResource.searchResult>;
 export type AuthorizationResult = Read<typeof authorizationResource.searchResult>;
+
+/** A Grevy extension of an update: the fields as the caller has read them. The update is rejected if they have changed since. */
+const expecting = <F extends Fields>(fields: F) => ({
+  ...fields,
+  expected: optional(object(fields, 'refused')),
+});
 
 const PROFILE = { name: optional(text), email: optional(text) };
 /**
  * The request to create a user. `isSamePerson` is a Grevy extension: if it is set, the new user inherits the tasks and the
  * started instances of a deleted user with the same username.
  */
-export const createUserRequest = named(
-  'UserRequest',
-  object({ username: text, password: text, ...PROFILE, isSamePerson: optional(flag) }),
-);
-export const updateUserRequest = named('UserUpdateRequest', object({ password: optional(text), ...PROFILE }));
+export const createUserRequest = namedObject('UserRequest', {
+  username: text,
+  password: text,
+  ...PROFILE,
+  isSamePerson: optional(flag),
+});
+/** A blank field keeps its value, unless `clearedFields`, a Grevy extension, names it. */
+export const updateUserRequest = namedObject('UserUpdateRequest', {
+  password: optional(text),
+  ...expecting(PROFILE),
+  clearedFields: optional(listOf(choice('name', 'email'))),
+});
 
 const CONTAINER = { name: text, description: optional(text) };
-export const createGroupRequest = named('GroupCreateRequest', object({ groupId: text, ...CONTAINER }));
-export const createRoleRequest = named('RoleCreateRequest', object({ roleId: text, ...CONTAINER }));
-export const createTenantRequest = named('TenantCreateRequest', object({ tenantId: text, ...CONTAINER }));
-export const updateContainerRequest = object(CONTAINER);
+export const createGroupRequest = namedObject('GroupCreateRequest', { groupId: text, ...CONTAINER });
+export const createRoleRequest = namedObject('RoleCreateRequest', { roleId: text, ...CONTAINER });
+/** `isSameTenant` is a Grevy extension: if it is set, the new tenant inherits the data of a deleted tenant with the same ID. */
+export const createTenantRequest = namedObject('TenantCreateRequest', {
+  tenantId: text,
+  ...CONTAINER,
+  isSameTenant: optional(flag),
+});
+export const updateContainerRequest = object(expecting(CONTAINER));
 
 const RULE = { name: text, claimName: text, claimValue: text };
-export const createMappingRuleRequest = named(
-  'MappingRuleCreateRequest',
-  object({ mappingRuleId: text, ...RULE }),
-);
-export const updateMappingRuleRequest = named('MappingRuleUpdateRequest', object(RULE));
+export const createMappingRuleRequest = namedObject('MappingRuleCreateRequest', {
+  mappingRuleId: text,
+  ...RULE,
+});
+export const updateMappingRuleRequest = namedObject('MappingRuleUpdateRequest', expecting(RULE));
 
 const GRANT = { ownerId: text, ownerType, resourceType, permissionTypes };
 const byId = object({ ...GRANT, resourceId: text });
@@ -115,7 +127,4 @@ export const authorizationRequest = named(
     ['resourcePropertyName', byProperty],
   ),
 );
-export const authorizationCreateResult = named(
-  'AuthorizationCreateResult',
-  object({ authorizationKey: key }),
-);
+export const authorizationCreateResult = namedObject('AuthorizationCreateResult', { authorizationKey: key });

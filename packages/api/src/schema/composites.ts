@@ -1,8 +1,10 @@
 /** The schemas of objects and lists. */
 import { documentEntries, JsonList, type JsonDocument, type JsonText } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { MAX_LIST_ITEMS, MAX_REPORTED_PROPERTIES, MAX_TEXT_LENGTH } from '../limits.js';
 import { isEmptyJson } from './empty-json.js';
 import {
+  named,
   REQUEST_MAXIMUM,
   type Components,
   type Place,
@@ -52,6 +54,15 @@ export function object<F extends Fields>(
   };
 }
 
+/** Describes an object that the OpenAPI document lists under its own name. */
+export function namedObject<F extends Fields>(
+  name: string,
+  fields: F,
+  unknownFields?: UnknownFields,
+): Schema<ReadFields<F>> {
+  return named(name, object(fields, unknownFields));
+}
+
 /** Returns the properties of a JSON object by name, or undefined if the JSON is not an object. */
 export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, JsonText> | undefined {
   if (!json.startsWith('{')) return place.unreadable();
@@ -72,7 +83,7 @@ export function checkProperties(
     if (unknownFields === 'ignored' || Object.hasOwn(fields, name)) continue;
     const { path, isTolerated } = place.property(name);
     if (!isTolerated && (unknownFields === 'refused' || !isEmptyJson(json))) {
-      place.invalid(`Request property [${path}] is unknown; known are: ${knownNames(fields)}`);
+      place.invalid(errorMessageOf('UNKNOWN_PROPERTY', path, knownNames(fields)));
     }
   }
 }

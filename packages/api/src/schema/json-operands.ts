@@ -3,7 +3,7 @@
  * otherwise equal nothing and `$neq` would match everything.
  */
 import { jsonString } from '@grevy/protocol';
-import { jsonOf } from '../whole-json.js';
+import { wholeJson } from '@grevy/protocol/canonical-json';
 import { like } from './compared-values.js';
 import { content } from './scalars.js';
 import type { Schema } from './schema.js';
@@ -12,7 +12,7 @@ export const jsonOperand: Schema<string> = {
   ...content,
   read(json, place) {
     const text = content.read(json, place);
-    if (text === undefined || jsonOf(text) !== undefined) return text;
+    if (text === undefined || wholeJson(text) !== undefined) return text;
     if (!place.selectsTargets || !/^\s*["'[{\p{Pi}\u201e]/u.test(text)) return jsonString(text);
     return place.invalid(
       `The operand at [${place.path}] begins like JSON, but is malformed; write a string in double quotes, as in "\\"paid\\""`,
@@ -40,7 +40,7 @@ function mayMatchJson(pattern: string): boolean {
   return (
     hasDelimiters ||
     mayBeNumber ||
-    jsonOf(pattern) !== undefined ||
+    wholeJson(pattern) !== undefined ||
     ['true', 'false', 'null'].some(like(pattern))
   );
 }

@@ -3,9 +3,9 @@ import { EVERYTHING } from './filter.js';
 import { jsonString } from '@grevy/protocol';
 import type { Filter, PageRequest, SortField } from './query.js';
 import { DEFAULT_PAGE_ITEMS, MAX_PAGE_ITEMS } from '../limits.js';
-import { listOf, object } from './composites.js';
+import { listOf, namedObject, object } from './composites.js';
 import { choice, content, integer, text } from './scalars.js';
-import { named, optional, type Schema } from './schema.js';
+import { optional, type Schema } from './schema.js';
 
 export interface SearchRequest {
   readonly filter: Filter;
@@ -27,12 +27,10 @@ export const pageLimit: Schema<number> = optional(
   DEFAULT_PAGE_ITEMS,
 );
 
-const pageFields = named(
+const pageFields = namedObject(
   'SearchQueryPageRequest',
-  object(
-    { from: optional(integer), limit: pageLimit, after: optional(content), before: optional(content) },
-    'refused',
-  ),
+  { from: optional(integer), limit: pageLimit, after: optional(content), before: optional(content) },
+  'refused',
 );
 
 const FIRST_PAGE: PageRequest = { kind: 'offset', from: 0, limit: DEFAULT_PAGE_ITEMS };

@@ -1,18 +1,15 @@
 /** A page of what a search has found. */
-import { listOf, object } from './composites.js';
+import { listOf, namedObject, object } from './composites.js';
 import type { Result } from './result.js';
 import { flag, int64, text } from './scalars.js';
-import { named, nullable, optional, type Schema } from './schema.js';
+import { nullable, optional, type Schema } from './schema.js';
 
-export const searchQueryPageResponse = named(
-  'SearchQueryPageResponse',
-  object({
-    totalItems: int64,
-    hasMoreTotalItems: flag,
-    startCursor: nullable(text),
-    endCursor: nullable(text),
-  }),
-);
+export const searchQueryPageResponse = namedObject('SearchQueryPageResponse', {
+  totalItems: int64,
+  hasMoreTotalItems: flag,
+  startCursor: nullable(text),
+  endCursor: nullable(text),
+});
 
 /** The response to a search. */
 export interface SearchPage<Item> extends Items<Item> {

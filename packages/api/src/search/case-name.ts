@@ -3,6 +3,7 @@
  * monitor and their searches all use this name (ADR 189).
  */
 import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { MAX_CASE_NAME_LENGTH, MAX_IDENTIFIER_LENGTH } from '../limits.js';
 import { BUSINESS_KEY } from './instance-terms.js';
 
@@ -103,10 +104,7 @@ function identifierOf({ variables, processDefinitionId, isMasked }: CaseSources)
 export function namingText(json: string, isMasked = true): string | undefined {
   if (/^-?\d+$/.test(json)) return json;
   if ((isMasked && mayHaveHiddenPart(json)) || !json.startsWith('"')) return undefined;
-  try {
-    return String(JSON.parse(json)).trim() || undefined;
-  } catch {
-    // The JSON cannot be parsed because the value is truncated.
-    return undefined;
-  }
+  // A truncated value cannot be parsed.
+  const text = tryParseJson(json);
+  return typeof text === 'string' && text.trim() !== '' ? text.trim() : undefined;
 }

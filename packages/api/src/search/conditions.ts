@@ -50,6 +50,10 @@ export function keyInText(text: string): string | undefined {
 }
 
 export function keyCondition(value: string, term: string): Condition {
+  return oneOf(keysOf(value, term));
+}
+
+export function keysOf(value: string, term: string): readonly string[] {
   const keys = valuesOf(value);
   const wrong = keys.find((key) => !isInt64(key));
   if (wrong !== undefined) {
@@ -57,7 +61,7 @@ export function keyCondition(value: string, term: string): Condition {
       `The search term ${term}: needs a key such as 2251799813685251, but got "${wrong}"`,
     );
   }
-  return oneOf(keys);
+  return keys;
 }
 
 /** Parses a condition on an integer, such as `3`, `1,2`, `>3` or `<=3`. */

@@ -1,5 +1,5 @@
 /** The search terms for process instances. */
-import { keyCondition, textCondition } from './conditions.js';
+import { keyCondition, keysOf, textCondition } from './conditions.js';
 import { dateTerm, idTerm, integerTerm, keyTerm, partOfTextTerm } from './field-terms.js';
 import { SearchError } from './search-error.js';
 import { type Filter, FIND, type Terms } from './terms.js';
@@ -15,7 +15,7 @@ const STATES: Readonly<Record<string, Filter>> = {
   any: {},
 };
 
-/** Active and suspended instances. The filter does not name `SUSPENDED`, which an older server would reject. */
+/** Active and suspended instances. */
 export const RUNNING_INSTANCES: Filter = { endDate: { $exists: false } };
 
 /** The states that `state:` accepts. */
@@ -88,6 +88,12 @@ export const INSTANCE_TERMS: Terms = {
       filter: tagFilter,
     },
     key: keyTerm('processInstanceKey', 'key of the instance'),
+    except: {
+      value: 'KEY',
+      meaning: 'key of an instance to leave out',
+      isCommonWord: true,
+      filter: (value, term) => ({ processInstanceKey: { $notIn: keysOf(value, term) } }),
+    },
     parent: {
       value: 'KEY',
       meaning: 'key of the instance that called it, or none',

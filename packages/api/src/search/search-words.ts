@@ -48,6 +48,11 @@ const INVISIBLE = /\p{Cf}/gu;
 /** Punctuation, and the backtick that people type for an apostrophe. */
 const PUNCTUATION = '[\\p{P}`]';
 const PUNCTUATION_OR_SPACE = '[\\p{P}`\\s]';
+const HAS_PUNCTUATION = new RegExp(PUNCTUATION, 'u');
+/** A phrase with punctuation keeps its quotes, because its punctuation has to match: `"C#"` does not find every C. */
+const QUOTED = /^"(.+)"$/s;
+/** An empty character class, which matches nothing. */
+const NO_GAP = '[]';
 const TYPED_GAP = new RegExp(`${PUNCTUATION_OR_SPACE}+`, 'u');
 
 /**
@@ -103,12 +108,16 @@ export class SearchWord {
    * @param text the normalized word, as in the `text` of a word that `wordsIn` has returned
    */
   constructor(readonly text: string) {
-    const pieces = text.split(TYPED_GAP).filter((piece) => piece !== '');
+    const [, phrase] = QUOTED.exec(text) ?? [];
+    const pieces = (phrase?.split(/\s+/) ?? text.split(TYPED_GAP)).filter((piece) => piece !== '');
     this.isPunctuation = pieces.length === 0;
     const searched = this.isPunctuation ? text : pieces.join('');
     const gap = /\p{Nd}/u.test(text) ? BETWEEN_DIGITS : PUNCTUATION;
-    // Where the user has typed punctuation or a space, the text may have any punctuation or spaces, or none.
-    const pattern = pieces.map((piece) => patternOfPiece(piece, gap)).join(`${PUNCTUATION_OR_SPACE}*`);
+    // Where the user has typed punctuation or a space in an ordinary word, the text may have any punctuation or spaces, or none.
+    const pattern =
+      phrase === undefined
+        ? pieces.map((piece) => patternOfPiece(piece, gap)).join(`${PUNCTUATION_OR_SPACE}*`)
+        : pieces.map((piece) => patternOfPiece(piece, NO_GAP)).join('\\s*');
     this.#pattern = new RegExp(this.isPunctuation ? escaped(text) : pattern, 'u');
     this.characters = Array.from(searched.replace(/[ÄÖÜÅ]/g, (letter) => letter.normalize('NFD').charAt(0)));
   }
@@ -145,7 +154,7 @@ export class SearchWord {
 }
 
 /**
- * Returns the regular expression for a part of a search word that contains no punctuation.
+ * Returns the regular expression for a part of a search word that contains no space.
  * @param gap the pattern of a separator that the searched text may have between two letters
  */
 function patternOfPiece(piece: string, gap: string): string {
@@ -168,9 +177,10 @@ function escaped(text: string): string {
 /** The distinct words and phrases of a search. Punctuation that stands alone counts only if there is no other word. */
 export function wordsIn(search: string): readonly SearchWord[] {
   const typed = search.replace(INVISIBLE, '').replace(/[“”„]/g, '"');
-  const texts = [...typed.matchAll(WORD)].map(([word, phrase]) =>
-    comparableText(phrase?.replace(/\\(["\\])/g, '$1') ?? word).trim(),
-  );
+  const texts = [...typed.matchAll(WORD)].map(([word, phrase]) => {
+    const text = comparableText(phrase?.replace(/\\(["\\])/g, '$1') ?? word).trim();
+    return phrase !== undefined && HAS_PUNCTUATION.test(text) ? `"${text}"` : text;
+  });
   const words = [...new Set(texts)].filter((text) => text !== '').map((text) => new SearchWord(text));
   const proper = words.filter(({ isPunctuation }) => !isPunctuation);
   return proper.length > 0 ? proper : words;

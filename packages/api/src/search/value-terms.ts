@@ -1,6 +1,6 @@
 /** The terms that search business values: `var.customer.city=Berlin`, `var.total>100`, and a value on its own. */
+import { wholeJson } from '@grevy/protocol/canonical-json';
 import { adviceOnBound } from '../bounds.js';
-import { jsonOf } from '../whole-json.js';
 import { isDate, isTimeZone, writtenTimeOf } from '../written-time.js';
 import { OPERATORS, valuesOf } from './conditions.js';
 import { SearchError } from './search-error.js';
@@ -98,11 +98,11 @@ function localZone(): string {
 }
 
 function isPlainString(json: string): boolean {
-  return json.startsWith('"') && !/^[^"[{]/.test(jsonOf(String(JSON.parse(json))) ?? '');
+  return json.startsWith('"') && !/^[^"[{]/.test(wholeJson(String(JSON.parse(json))) ?? '');
 }
 
 function operandOf(value: string): Operand {
-  const json = jsonOf(value);
+  const json = wholeJson(value);
   if (json !== undefined && /^["[{]/.test(json)) return { kind: 'json', json };
   rejectUnsupported(value, UNSUPPORTED);
   if (!/[*?]/.test(value)) return { kind: 'texts', texts: [...new Set([value, ...valuesOf(value)])] };
@@ -117,7 +117,7 @@ function checkNegated(operand: Operand, typed: string): void {
     throw new SearchError(`!= cannot be combined with wildcards, but got "${typed}"`);
   }
   if (operand.kind === 'json') return;
-  for (const text of valuesOf(typed).filter((each) => jsonOf(each) === undefined))
+  for (const text of valuesOf(typed).filter((each) => wholeJson(each) === undefined))
     rejectUnsupported(text, UNSUPPORTED_IN_NEGATION);
 }
 
@@ -139,7 +139,7 @@ function textsOf(operand: Operand, typed: string): readonly string[] {
 }
 
 function unquoted(text: string): string {
-  const json = jsonOf(text);
+  const json = wholeJson(text);
   return json?.startsWith('"') === true ? String(JSON.parse(json)) : text;
 }
 
@@ -163,7 +163,7 @@ function jsonCondition(operand: Operand, operator: '=' | '!='): string | object 
   const spellings =
     operand.kind === 'json'
       ? [operand.json]
-      : operand.texts.flatMap((text) => [jsonOf(text) ?? [], JSON.stringify(text)].flat());
+      : operand.texts.flatMap((text) => [wholeJson(text) ?? [], JSON.stringify(text)].flat());
   if (operator === '!=') return { $notIn: spellings };
   const [only = '', second] = spellings;
   return second === undefined ? only : { $in: spellings };

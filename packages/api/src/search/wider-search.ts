@@ -1,5 +1,5 @@
 /** Suggests wider searches when a search for instances has no exact match, or may have missed what the user meant. */
-import { jsonOf } from '../whole-json.js';
+import { wholeJson } from '@grevy/protocol/canonical-json';
 import { CONTAINS, INSTANCE_TERMS } from './instance-terms.js';
 import { FIND, type Term, termsOf, VARIABLE_PREFIX } from './terms.js';
 
@@ -36,7 +36,7 @@ function withContains(
  * for an object, a list, or a value that consists only of wildcards.
  */
 function partOf(value: string): string {
-  const json = jsonOf(value);
+  const json = wholeJson(value);
   if (json !== undefined) return /^(?:[[{]|"\s*"$)/.test(json) ? '' : value;
   return value.replace(/(?<!\S)\*+|(?<!\*)\*+(?!\S)/g, '').trim();
 }

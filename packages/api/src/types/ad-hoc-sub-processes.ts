@@ -1,17 +1,14 @@
 /** The schemas of the published API for controlling an ad-hoc sub-process. */
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject, object } from '../schema/composites.js';
 import { document, flag, text } from '../schema/scalars.js';
 import { named, optional } from '../schema/schema.js';
 
 const activation = object({ elementId: text, variables: optional(document) });
 
-export const adHocActivationRequest = named(
-  'AdHocSubProcessActivateActivitiesInstruction',
-  object({
-    elements: listOf(named('AdHocSubProcessActivateActivityReference', activation)),
-    cancelRemainingInstances: optional(flag, false),
-  }),
-);
+export const adHocActivationRequest = namedObject('AdHocSubProcessActivateActivitiesInstruction', {
+  elements: listOf(named('AdHocSubProcessActivateActivityReference', activation)),
+  cancelRemainingInstances: optional(flag, false),
+});
 
 /** The part of a job's result that the worker of an ad-hoc sub-process gives. */
 export const AD_HOC_RESULT = {

@@ -1,7 +1,6 @@
 /** The schemas of the published API for batch operations. */
-import { object } from '../schema/composites.js';
+import { namedObject } from '../schema/composites.js';
 import { choice, text } from '../schema/scalars.js';
-import { named } from '../schema/schema.js';
 import { BATCH_OPERATION_TYPES } from './enumerations.js';
 
 export const batchOperationCreatedFields = {
@@ -9,7 +8,7 @@ export const batchOperationCreatedFields = {
   batchOperationType: choice(...BATCH_OPERATION_TYPES),
 };
 
-export const batchOperationCreatedResult = named(
+export const batchOperationCreatedResult = namedObject(
   'BatchOperationCreatedResult',
-  object(batchOperationCreatedFields),
+  batchOperationCreatedFields,
 );

@@ -4,85 +4,70 @@ import {
   evaluatedDecisionInputItem,
   matchedDecisionRuleItem,
 } from '../resources/decision-instances.js';
-import { eitherOf, listOf, object } from '../schema/composites.js';
+import { eitherOf, listOf, namedObject } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
 import { document, int64, integer, key, text } from '../schema/scalars.js';
-import { named, nullable, optional } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 
-export const decisionEvaluationById = named(
-  'DecisionEvaluationById',
-  object({
-    decisionDefinitionId: text,
-    variables: optional(document),
-    tenantId: optional(text),
-  }),
-);
+export const decisionEvaluationById = namedObject('DecisionEvaluationById', {
+  decisionDefinitionId: text,
+  variables: optional(document),
+  tenantId: optional(text),
+});
 
-export const decisionEvaluationByKey = named(
-  'DecisionEvaluationByKey',
-  object({
-    decisionDefinitionKey: key,
-    variables: optional(document),
-    tenantId: optional(text),
-  }),
-);
+export const decisionEvaluationByKey = namedObject('DecisionEvaluationByKey', {
+  decisionDefinitionKey: key,
+  variables: optional(document),
+  tenantId: optional(text),
+});
 
 export const decisionEvaluationInstruction = eitherOf(
   ['decisionDefinitionKey', decisionEvaluationByKey],
   ['decisionDefinitionId', decisionEvaluationById],
 );
 
-export const decisionInstanceDeletionBatchOperationRequest = named(
+export const decisionInstanceDeletionBatchOperationRequest = namedObject(
   'DecisionInstanceDeletionBatchOperationRequest',
-  object({
+  {
     filter: targets(decisionInstanceResource.filter),
     operationReference: optional(int64),
-  }),
+  },
 );
 
-export const deploymentDecisionRequirementsResult = named(
-  'DeploymentDecisionRequirementsResult',
-  object({
-    decisionRequirementsId: text,
-    decisionRequirementsName: text,
-    version: integer,
-    resourceName: text,
-    tenantId: text,
-    decisionRequirementsKey: key,
-  }),
-);
+export const deploymentDecisionRequirementsResult = namedObject('DeploymentDecisionRequirementsResult', {
+  decisionRequirementsId: text,
+  decisionRequirementsName: text,
+  version: integer,
+  resourceName: text,
+  tenantId: text,
+  decisionRequirementsKey: key,
+});
 
-export const evaluatedDecisionResult = named(
-  'EvaluatedDecisionResult',
-  object({
-    decisionDefinitionId: text,
-    decisionDefinitionName: text,
-    decisionDefinitionVersion: integer,
-    decisionDefinitionType: text,
-    output: text,
-    tenantId: text,
-    matchedRules: listOf(matchedDecisionRuleItem),
-    evaluatedInputs: listOf(evaluatedDecisionInputItem),
-    decisionDefinitionKey: key,
-    decisionEvaluationInstanceKey: text,
-  }),
-);
+export const evaluatedDecisionResult = namedObject('EvaluatedDecisionResult', {
+  decisionDefinitionId: text,
+  decisionDefinitionName: text,
+  decisionDefinitionVersion: integer,
+  decisionDefinitionType: text,
+  output: text,
+  tenantId: text,
+  matchedRules: listOf(matchedDecisionRuleItem),
+  evaluatedInputs: listOf(evaluatedDecisionInputItem),
+  decisionDefinitionKey: key,
+  decisionEvaluationInstanceKey: text,
+});
 
-export const evaluateDecisionResult = named(
-  'EvaluateDecisionResult',
-  object({
-    decisionDefinitionId: text,
-    decisionDefinitionKey: key,
-    decisionDefinitionName: text,
-    decisionDefinitionVersion: integer,
-    decisionEvaluationKey: key,
-    decisionInstanceKey: key,
-    decisionRequirementsId: text,
-    decisionRequirementsKey: key,
-    evaluatedDecisions: listOf(evaluatedDecisionResult),
-    failedDecisionDefinitionId: nullable(text),
-    failureMessage: nullable(text),
-    output: text,
-    tenantId: text,
-  }),
-);
+export const evaluateDecisionResult = namedObject('EvaluateDecisionResult', {
+  decisionDefinitionId: text,
+  decisionDefinitionKey: key,
+  decisionDefinitionName: text,
+  decisionDefinitionVersion: integer,
+  decisionEvaluationKey: key,
+  decisionInstanceKey: key,
+  decisionRequirementsId: text,
+  decisionRequirementsKey: key,
+  evaluatedDecisions: listOf(evaluatedDecisionResult),
+  failedDecisionDefinitionId: nullable(text),
+  failureMessage: nullable(text),
+  output: text,
+  tenantId: text,
+});

@@ -1,4 +1,11 @@
 /** Values that the contract allows, by the names of its enumerations. */
+import {
+  AUDITED_OPERATIONS,
+  ERROR_TYPES,
+  JOB_LISTENER_EVENT_TYPES as LISTENER_EVENTS,
+} from '@grevy/protocol';
+
+export { JOB_KINDS } from '@grevy/protocol';
 export const AUDIT_LOG_ACTOR_TYPES = ['ANONYMOUS', 'CLIENT', 'UNKNOWN', 'USER'] as const;
 export const AUDIT_LOG_CATEGORYS = ['ADMIN', 'DEPLOYED_RESOURCES', 'USER_TASKS'] as const;
 export const AUDIT_LOG_ENTITY_TYPES = [
@@ -18,22 +25,7 @@ export const AUDIT_LOG_ENTITY_TYPES = [
   'VARIABLE',
   'CLIENT',
 ] as const;
-export const AUDIT_LOG_OPERATION_TYPES = [
-  'ASSIGN',
-  'CANCEL',
-  'COMPLETE',
-  'CREATE',
-  'DELETE',
-  'EVALUATE',
-  'MIGRATE',
-  'MODIFY',
-  'RESOLVE',
-  'RESUME',
-  'SUSPEND',
-  'UNASSIGN',
-  'UNKNOWN',
-  'UPDATE',
-] as const;
+export const AUDIT_LOG_OPERATION_TYPES = AUDITED_OPERATIONS.toSorted();
 export const AUDIT_LOG_RESULTS = ['FAIL', 'SUCCESS'] as const;
 export const BATCH_OPERATION_ITEM_STATES = ['ACTIVE', 'COMPLETED', 'CANCELED', 'FAILED'] as const;
 export const BATCH_OPERATION_STATES = [
@@ -68,44 +60,9 @@ export const DECISION_DEFINITION_TYPES = [
 ] as const;
 export const DECISION_INSTANCE_STATES = ['EVALUATED', 'FAILED', 'UNSPECIFIED', 'UNKNOWN'] as const;
 export const ELEMENT_INSTANCE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as const;
-export const INCIDENT_ERROR_TYPES = [
-  'AD_HOC_SUB_PROCESS_NO_RETRIES',
-  'CALLED_DECISION_ERROR',
-  'CALLED_ELEMENT_ERROR',
-  'CONDITION_ERROR',
-  'DECISION_EVALUATION_ERROR',
-  'EXECUTION_LISTENER_NO_RETRIES',
-  'EXTRACT_VALUE_ERROR',
-  'FORM_NOT_FOUND',
-  'IO_MAPPING_ERROR',
-  'JOB_NO_RETRIES',
-  'MESSAGE_SIZE_EXCEEDED',
-  'RESOURCE_NOT_FOUND',
-  'SECRET_RESOLUTION_ERROR',
-  'TASK_LISTENER_NO_RETRIES',
-  'UNHANDLED_ERROR_EVENT',
-  'UNKNOWN',
-  'UNSPECIFIED',
-] as const;
+export const INCIDENT_ERROR_TYPES = [...ERROR_TYPES, 'UNSPECIFIED' as const].sort();
 export const INCIDENT_STATES = ['ACTIVE', 'MIGRATED', 'PENDING', 'RESOLVED', 'UNKNOWN'] as const;
-export const JOB_KINDS = [
-  'BPMN_ELEMENT',
-  'EXECUTION_LISTENER',
-  'TASK_LISTENER',
-  'AD_HOC_SUB_PROCESS',
-] as const;
-export const JOB_LISTENER_EVENT_TYPES = [
-  'ASSIGNING',
-  'BEFORE_ALL',
-  'CANCEL',
-  'CANCELING',
-  'COMPLETING',
-  'CREATING',
-  'END',
-  'START',
-  'UNSPECIFIED',
-  'UPDATING',
-] as const;
+export const JOB_LISTENER_EVENT_TYPES = LISTENER_EVENTS.toSorted();
 export const JOB_STATES = [
   'CANCELED',
   'COMPLETED',

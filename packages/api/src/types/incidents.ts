@@ -1,35 +1,32 @@
 /** The schemas of the published API for incidents. */
-import { object } from '../schema/composites.js';
+import { namedObject } from '../schema/composites.js';
 import { int64, integer, key, text } from '../schema/scalars.js';
-import { named } from '../schema/schema.js';
 
-export const incidentProcessInstanceStatisticsByDefinitionFilter = named(
+export const incidentProcessInstanceStatisticsByDefinitionFilter = namedObject(
   'IncidentProcessInstanceStatisticsByDefinitionFilter',
-  object(
-    {
-      errorHashCode: integer,
-    },
-    'refused',
-  ),
+  {
+    errorHashCode: integer,
+  },
+  'refused',
 );
 
-export const incidentProcessInstanceStatisticsByDefinitionResult = named(
+export const incidentProcessInstanceStatisticsByDefinitionResult = namedObject(
   'IncidentProcessInstanceStatisticsByDefinitionResult',
-  object({
+  {
     processDefinitionId: text,
     processDefinitionKey: key,
     processDefinitionName: text,
     processDefinitionVersion: integer,
     tenantId: text,
     activeInstancesWithErrorCount: int64,
-  }),
+  },
 );
 
-export const incidentProcessInstanceStatisticsByErrorResult = named(
+export const incidentProcessInstanceStatisticsByErrorResult = namedObject(
   'IncidentProcessInstanceStatisticsByErrorResult',
-  object({
+  {
     errorHashCode: integer,
     errorMessage: text,
     activeInstancesWithErrorCount: int64,
-  }),
+  },
 );

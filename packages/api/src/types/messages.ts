@@ -1,7 +1,7 @@
 /** The schemas of the published API for messages, their subscriptions, and signals. */
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject, object } from '../schema/composites.js';
 import { document, int64, key, text } from '../schema/scalars.js';
-import { named, optional, type Read } from '../schema/schema.js';
+import { optional, type Read } from '../schema/schema.js';
 
 /** A Grevy extension: the inbound elements for which a connector has created the message (ADR 160). */
 const inboundEvent = object({
@@ -13,62 +13,44 @@ const inboundEvent = object({
 
 export type InboundEventRequest = Read<typeof inboundEvent>;
 
-export const messageCorrelationRequest = named(
-  'MessageCorrelationRequest',
-  object({
-    name: text,
-    correlationKey: optional(text, ''),
-    variables: optional(document),
-    tenantId: optional(text),
-    businessId: optional(text),
-    inbound: optional(inboundEvent),
-  }),
-);
+export const messageCorrelationRequest = namedObject('MessageCorrelationRequest', {
+  name: text,
+  correlationKey: optional(text, ''),
+  variables: optional(document),
+  tenantId: optional(text),
+  businessId: optional(text),
+  inbound: optional(inboundEvent),
+});
 
-export const messageCorrelationResult = named(
-  'MessageCorrelationResult',
-  object({
-    tenantId: text,
-    messageKey: key,
-    processInstanceKey: key,
-  }),
-);
+export const messageCorrelationResult = namedObject('MessageCorrelationResult', {
+  tenantId: text,
+  messageKey: key,
+  processInstanceKey: key,
+});
 
-export const messagePublicationRequest = named(
-  'MessagePublicationRequest',
-  object({
-    name: text,
-    correlationKey: optional(text, ''),
-    timeToLive: optional(int64, 0n),
-    messageId: optional(text),
-    variables: optional(document),
-    tenantId: optional(text),
-    businessId: optional(text),
-    inbound: optional(inboundEvent),
-  }),
-);
+export const messagePublicationRequest = namedObject('MessagePublicationRequest', {
+  name: text,
+  correlationKey: optional(text, ''),
+  timeToLive: optional(int64, 0n),
+  messageId: optional(text),
+  variables: optional(document),
+  tenantId: optional(text),
+  businessId: optional(text),
+  inbound: optional(inboundEvent),
+});
 
-export const messagePublicationResult = named(
-  'MessagePublicationResult',
-  object({
-    tenantId: text,
-    messageKey: key,
-  }),
-);
+export const messagePublicationResult = namedObject('MessagePublicationResult', {
+  tenantId: text,
+  messageKey: key,
+});
 
-export const signalBroadcastRequest = named(
-  'SignalBroadcastRequest',
-  object({
-    signalName: text,
-    variables: optional(document),
-    tenantId: optional(text),
-  }),
-);
+export const signalBroadcastRequest = namedObject('SignalBroadcastRequest', {
+  signalName: text,
+  variables: optional(document),
+  tenantId: optional(text),
+});
 
-export const signalBroadcastResult = named(
-  'SignalBroadcastResult',
-  object({
-    tenantId: text,
-    signalKey: key,
-  }),
-);
+export const signalBroadcastResult = namedObject('SignalBroadcastResult', {
+  tenantId: text,
+  signalKey: key,
+});

@@ -1,30 +1,24 @@
 /** The schemas of the published API for process definitions, their forms and their statistics. */
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject } from '../schema/composites.js';
 import type { Result } from '../schema/result.js';
 import { flag, int64, integer, key, text } from '../schema/scalars.js';
-import { named, nullable, optional } from '../schema/schema.js';
+import { nullable, optional } from '../schema/schema.js';
 
-export const formResult = named(
-  'FormResult',
-  object({
-    tenantId: text,
-    formId: text,
-    schema: text,
-    version: int64,
-    formKey: key,
-  }),
-);
+export const formResult = namedObject('FormResult', {
+  tenantId: text,
+  formId: text,
+  schema: text,
+  version: int64,
+  formKey: key,
+});
 
-export const processElementStatisticsResult = named(
-  'ProcessElementStatisticsResult',
-  object({
-    elementId: text,
-    active: int64,
-    canceled: int64,
-    incidents: int64,
-    completed: int64,
-  }),
-);
+export const processElementStatisticsResult = namedObject('ProcessElementStatisticsResult', {
+  elementId: text,
+  active: int64,
+  canceled: int64,
+  incidents: int64,
+  completed: int64,
+});
 
 /**
  * The counts for one element. `active` counts its instances without an incident, and `incidents` counts those with an incident,
@@ -32,41 +26,39 @@ export const processElementStatisticsResult = named(
  */
 export type ElementStatistics = Result<typeof processElementStatisticsResult>;
 
-export const processDefinitionElementStatisticsQueryResult = named(
+export const processDefinitionElementStatisticsQueryResult = namedObject(
   'ProcessDefinitionElementStatisticsQueryResult',
-  object({
+  {
     items: listOf(processElementStatisticsResult),
-  }),
+  },
 );
 
-export const processDefinitionInstanceStatisticsResult = named(
+export const processDefinitionInstanceStatisticsResult = namedObject(
   'ProcessDefinitionInstanceStatisticsResult',
-  object({
+  {
     processDefinitionId: text,
     tenantId: text,
     latestProcessDefinitionName: nullable(text),
     hasMultipleVersions: flag,
     activeInstancesWithoutIncidentCount: int64,
     activeInstancesWithIncidentCount: int64,
-  }),
+  },
 );
 
 export type ProcessStatistics = Result<typeof processDefinitionInstanceStatisticsResult>;
 
-export const processDefinitionInstanceVersionStatisticsFilter = named(
+export const processDefinitionInstanceVersionStatisticsFilter = namedObject(
   'ProcessDefinitionInstanceVersionStatisticsFilter',
-  object(
-    {
-      processDefinitionId: text,
-      tenantId: optional(text),
-    },
-    'refused',
-  ),
+  {
+    processDefinitionId: text,
+    tenantId: optional(text),
+  },
+  'refused',
 );
 
-export const processDefinitionInstanceVersionStatisticsResult = named(
+export const processDefinitionInstanceVersionStatisticsResult = namedObject(
   'ProcessDefinitionInstanceVersionStatisticsResult',
-  object({
+  {
     processDefinitionId: text,
     processDefinitionKey: key,
     processDefinitionName: nullable(text),
@@ -74,18 +66,18 @@ export const processDefinitionInstanceVersionStatisticsResult = named(
     processDefinitionVersion: integer,
     activeInstancesWithIncidentCount: int64,
     activeInstancesWithoutIncidentCount: int64,
-  }),
+  },
 );
 
 export type VersionStatistics = Result<typeof processDefinitionInstanceVersionStatisticsResult>;
 
-export const processDefinitionMessageSubscriptionStatisticsResult = named(
+export const processDefinitionMessageSubscriptionStatisticsResult = namedObject(
   'ProcessDefinitionMessageSubscriptionStatisticsResult',
-  object({
+  {
     processDefinitionId: text,
     tenantId: text,
     processDefinitionKey: key,
     processInstancesWithActiveSubscriptions: int64,
     activeSubscriptions: int64,
-  }),
+  },
 );

@@ -1,72 +1,80 @@
 /** The schemas of the published API for process instances: creation, modification, migration and results. */
 import { processInstanceResource } from '../resources/process-instances.js';
-import { eitherOf, listOf, object } from '../schema/composites.js';
+import { eitherOf, listOf, namedObject, object } from '../schema/composites.js';
 import { targets } from '../schema/filter.js';
 import type { Result } from '../schema/result.js';
-import { choice, document, flag, int64, integer, key, text } from '../schema/scalars.js';
-import { named, nullable, optional } from '../schema/schema.js';
+import { choice, content, document, flag, int64, integer, key, text } from '../schema/scalars.js';
+import { nullable, optional } from '../schema/schema.js';
 import { processElementStatisticsResult } from './process-definitions.js';
 
-export const createProcessInstanceResult = named(
-  'CreateProcessInstanceResult',
-  object({
-    processDefinitionId: text,
-    processDefinitionVersion: integer,
-    tenantId: text,
-    variables: document,
-    processDefinitionKey: key,
-    processInstanceKey: key,
-    tags: listOf(text),
-    businessId: nullable(text),
-  }),
-);
+export const createProcessInstanceResult = namedObject('CreateProcessInstanceResult', {
+  processDefinitionId: text,
+  processDefinitionVersion: integer,
+  tenantId: text,
+  variables: document,
+  processDefinitionKey: key,
+  processInstanceKey: key,
+  tags: listOf(text),
+  businessId: nullable(text),
+});
 
-export const migrateProcessInstanceMappingInstruction = named(
+export const migrateProcessInstanceMappingInstruction = namedObject(
   'MigrateProcessInstanceMappingInstruction',
-  object({
+  {
     sourceElementId: text,
     targetElementId: text,
-  }),
+  },
 );
 
-export const modifyProcessInstanceVariableInstruction = named(
+export const modifyProcessInstanceVariableInstruction = namedObject(
   'ModifyProcessInstanceVariableInstruction',
-  object({
+  {
     variables: document,
     scopeId: optional(text, ''),
-  }),
+  },
 );
+
+/** The fields that select the instances of a batch operation. `snapshot` is a Grevy extension that limits it to the items of a count. */
+export const BATCH_SELECTION = {
+  filter: targets(processInstanceResource.filter),
+  snapshot: optional(content),
+};
+
+export const batchCountRequest = object({
+  filter: BATCH_SELECTION.filter,
+  operationReference: optional(int64),
+  includeSnapshot: optional(flag, false),
+});
+
+export const batchCount = object({ count: int64, snapshot: optional(content) });
 
 /** The request for a batch operation on all instances that match the filter. */
-export const processInstanceBatchOperationRequest = named(
-  'ProcessInstanceBatchOperationRequest',
-  object({ filter: targets(processInstanceResource.filter), operationReference: optional(int64) }),
-);
+export const processInstanceBatchOperationRequest = namedObject('ProcessInstanceBatchOperationRequest', {
+  ...BATCH_SELECTION,
+  operationReference: optional(int64),
+});
 
-export const processInstanceCallHierarchyEntry = named(
-  'ProcessInstanceCallHierarchyEntry',
-  object({
-    processInstanceKey: key,
-    processDefinitionKey: key,
-    processDefinitionName: text,
-  }),
-);
+export const processInstanceCallHierarchyEntry = namedObject('ProcessInstanceCallHierarchyEntry', {
+  processInstanceKey: key,
+  processDefinitionKey: key,
+  processDefinitionName: text,
+});
 
 export type CallingInstance = Result<typeof processInstanceCallHierarchyEntry>;
 
-export const processInstanceCreationStartInstruction = named(
+export const processInstanceCreationStartInstruction = namedObject(
   'ProcessInstanceCreationStartInstruction',
-  object({
+  {
     elementId: text,
-  }),
+  },
 );
 
-export const processInstanceCreationTerminateInstruction = named(
+export const processInstanceCreationTerminateInstruction = namedObject(
   'ProcessInstanceCreationTerminateInstruction',
-  object({
+  {
     type: optional(choice('TERMINATE_PROCESS_INSTANCE')),
     afterElementId: text,
-  }),
+  },
 );
 
 const CREATION_FIELDS = {
@@ -83,14 +91,15 @@ const CREATION_FIELDS = {
   businessId: optional(text),
 };
 
-export const processInstanceCreationInstructionById = named(
-  'ProcessInstanceCreationInstructionById',
-  object({ processDefinitionId: text, processDefinitionVersionTag: optional(text), ...CREATION_FIELDS }),
-);
+export const processInstanceCreationInstructionById = namedObject('ProcessInstanceCreationInstructionById', {
+  processDefinitionId: text,
+  processDefinitionVersionTag: optional(text),
+  ...CREATION_FIELDS,
+});
 
-export const processInstanceCreationInstructionByKey = named(
+export const processInstanceCreationInstructionByKey = namedObject(
   'ProcessInstanceCreationInstructionByKey',
-  object({ processDefinitionKey: key, ...CREATION_FIELDS }),
+  { processDefinitionKey: key, ...CREATION_FIELDS },
 );
 
 export const processInstanceCreationInstruction = eitherOf(
@@ -98,116 +107,104 @@ export const processInstanceCreationInstruction = eitherOf(
   ['processDefinitionId', processInstanceCreationInstructionById],
 );
 
-export const processInstanceElementStatisticsQueryResult = named(
+export const processInstanceElementStatisticsQueryResult = namedObject(
   'ProcessInstanceElementStatisticsQueryResult',
-  object({
+  {
     items: listOf(processElementStatisticsResult),
-  }),
+  },
 );
 
-export const processInstanceMigrationBatchOperationPlan = named(
+export const processInstanceMigrationBatchOperationPlan = namedObject(
   'ProcessInstanceMigrationBatchOperationPlan',
-  object({
+  {
     targetProcessDefinitionKey: key,
     mappingInstructions: listOf(migrateProcessInstanceMappingInstruction),
-  }),
+  },
 );
 
-export const processInstanceMigrationBatchOperationRequest = named(
+export const processInstanceMigrationBatchOperationRequest = namedObject(
   'ProcessInstanceMigrationBatchOperationRequest',
-  object({
-    filter: targets(processInstanceResource.filter),
+  {
+    ...BATCH_SELECTION,
     migrationPlan: processInstanceMigrationBatchOperationPlan,
     operationReference: optional(int64),
-  }),
+  },
 );
 
-export const processInstanceMigrationInstruction = named(
-  'ProcessInstanceMigrationInstruction',
-  object({
-    targetProcessDefinitionKey: key,
-    mappingInstructions: listOf(migrateProcessInstanceMappingInstruction),
-    operationReference: optional(int64),
-  }),
-);
+export const processInstanceMigrationInstruction = namedObject('ProcessInstanceMigrationInstruction', {
+  targetProcessDefinitionKey: key,
+  mappingInstructions: listOf(migrateProcessInstanceMappingInstruction),
+  operationReference: optional(int64),
+});
 
-export const processInstanceModificationActivateInstruction = named(
+export const processInstanceModificationActivateInstruction = namedObject(
   'ProcessInstanceModificationActivateInstruction',
-  object({
+  {
     elementId: text,
     variableInstructions: optional(listOf(modifyProcessInstanceVariableInstruction)),
     ancestorElementInstanceKey: optional(key),
-  }),
+  },
 );
 
-export const processInstanceModificationMoveBatchOperationInstruction = named(
+export const processInstanceModificationMoveBatchOperationInstruction = namedObject(
   'ProcessInstanceModificationMoveBatchOperationInstruction',
-  object({
+  {
     sourceElementId: text,
     targetElementId: text,
-  }),
+  },
 );
 
-export const processInstanceModificationBatchOperationRequest = named(
+export const processInstanceModificationBatchOperationRequest = namedObject(
   'ProcessInstanceModificationBatchOperationRequest',
-  object({
-    filter: targets(processInstanceResource.filter),
+  {
+    ...BATCH_SELECTION,
     moveInstructions: listOf(processInstanceModificationMoveBatchOperationInstruction),
     operationReference: optional(int64),
-  }),
+  },
 );
 
-export const ancestorScopeInstruction = named(
-  'AncestorScopeInstruction',
-  object({
-    ancestorScopeType: choice('direct', 'inferred', 'sourceParent'),
-    ancestorElementInstanceKey: optional(key),
-  }),
-);
+export const ancestorScopeInstruction = namedObject('AncestorScopeInstruction', {
+  ancestorScopeType: choice('direct', 'inferred', 'sourceParent'),
+  ancestorElementInstanceKey: optional(key),
+});
 
-export const sourceElementIdInstruction = named(
-  'SourceElementIdInstruction',
-  object({
-    sourceType: optional(text),
-    sourceElementId: text,
-  }),
-);
+export const sourceElementIdInstruction = namedObject('SourceElementIdInstruction', {
+  sourceType: optional(text),
+  sourceElementId: text,
+});
 
-export const sourceElementInstanceKeyInstruction = named(
-  'SourceElementInstanceKeyInstruction',
-  object({
-    sourceType: optional(text),
-    sourceElementInstanceKey: key,
-  }),
-);
+export const sourceElementInstanceKeyInstruction = namedObject('SourceElementInstanceKeyInstruction', {
+  sourceType: optional(text),
+  sourceElementInstanceKey: key,
+});
 
 export const sourceElementInstruction = eitherOf(
   ['sourceElementInstanceKey', sourceElementInstanceKeyInstruction],
   ['sourceElementId', sourceElementIdInstruction],
 );
 
-export const processInstanceModificationMoveInstruction = named(
+export const processInstanceModificationMoveInstruction = namedObject(
   'ProcessInstanceModificationMoveInstruction',
-  object({
+  {
     sourceElementInstruction: sourceElementInstruction,
     targetElementId: text,
     ancestorScopeInstruction: optional(ancestorScopeInstruction),
     variableInstructions: optional(listOf(modifyProcessInstanceVariableInstruction)),
-  }),
+  },
 );
 
-export const processInstanceModificationTerminateByIdInstruction = named(
+export const processInstanceModificationTerminateByIdInstruction = namedObject(
   'ProcessInstanceModificationTerminateByIdInstruction',
-  object({
+  {
     elementId: text,
-  }),
+  },
 );
 
-export const processInstanceModificationTerminateByKeyInstruction = named(
+export const processInstanceModificationTerminateByKeyInstruction = namedObject(
   'ProcessInstanceModificationTerminateByKeyInstruction',
-  object({
+  {
     elementInstanceKey: key,
-  }),
+  },
 );
 
 export const processInstanceModificationTerminateInstruction = eitherOf(
@@ -215,39 +212,33 @@ export const processInstanceModificationTerminateInstruction = eitherOf(
   ['elementId', processInstanceModificationTerminateByIdInstruction],
 );
 
-export const processInstanceModificationInstruction = named(
-  'ProcessInstanceModificationInstruction',
-  object({
-    operationReference: optional(int64),
-    activateInstructions: optional(listOf(processInstanceModificationActivateInstruction)),
-    moveInstructions: optional(listOf(processInstanceModificationMoveInstruction)),
-    terminateInstructions: optional(listOf(processInstanceModificationTerminateInstruction)),
-  }),
-);
+export const processInstanceModificationInstruction = namedObject('ProcessInstanceModificationInstruction', {
+  operationReference: optional(int64),
+  activateInstructions: optional(listOf(processInstanceModificationActivateInstruction)),
+  moveInstructions: optional(listOf(processInstanceModificationMoveInstruction)),
+  terminateInstructions: optional(listOf(processInstanceModificationTerminateInstruction)),
+});
 
-export const processInstanceSequenceFlowResult = named(
-  'ProcessInstanceSequenceFlowResult',
-  object({
-    sequenceFlowId: text,
-    processInstanceKey: key,
-    rootProcessInstanceKey: nullable(key),
-    processDefinitionKey: key,
-    processDefinitionId: text,
-    elementId: text,
-    tenantId: text,
-  }),
-);
+export const processInstanceSequenceFlowResult = namedObject('ProcessInstanceSequenceFlowResult', {
+  sequenceFlowId: text,
+  processInstanceKey: key,
+  rootProcessInstanceKey: nullable(key),
+  processDefinitionKey: key,
+  processDefinitionId: text,
+  elementId: text,
+  tenantId: text,
+});
 
-export const processInstanceSequenceFlowsQueryResult = named(
+export const processInstanceSequenceFlowsQueryResult = namedObject(
   'ProcessInstanceSequenceFlowsQueryResult',
-  object({
+  {
     items: listOf(processInstanceSequenceFlowResult),
-  }),
+  },
 );
 
-export const processInstanceBusinessIdAssignmentInstruction = named(
+export const processInstanceBusinessIdAssignmentInstruction = namedObject(
   'ProcessInstanceBusinessIdAssignmentInstruction',
-  object({ businessId: text }),
+  { businessId: text },
 );
 
 /** `skipListeners` is a Grevy extension that ends an instance without running its `canceling` and `cancel` listeners. */
@@ -256,7 +247,7 @@ const CANCELLATION_FIELDS = { operationReference: optional(int64), skipListeners
 export const cancellationRequest = object(CANCELLATION_FIELDS);
 
 export const cancellationBatchOperationRequest = object({
-  filter: targets(processInstanceResource.filter),
+  ...BATCH_SELECTION,
   ...CANCELLATION_FIELDS,
 });
 
@@ -266,6 +257,6 @@ const SUSPENSION_FIELDS = { operationReference: optional(int64), includeCalledIn
 export const suspensionRequest = object(SUSPENSION_FIELDS);
 
 export const suspensionBatchOperationRequest = object({
-  filter: targets(processInstanceResource.filter),
+  ...BATCH_SELECTION,
   ...SUSPENSION_FIELDS,
 });

@@ -1,29 +1,26 @@
 /** The schemas of the published API for secrets. `tenantId` is a Grevy extension, because Grevy separates secrets by tenant. */
-import { listOf, object } from '../schema/composites.js';
+import { listOf, namedObject } from '../schema/composites.js';
 import { choice, text } from '../schema/scalars.js';
-import { named, optional } from '../schema/schema.js';
+import { optional } from '../schema/schema.js';
 
-export const secretResolveRequest = named(
-  'SecretResolveRequest',
-  object({ references: listOf(text), tenantId: optional(text) }),
-);
+export const secretResolveRequest = namedObject('SecretResolveRequest', {
+  references: listOf(text),
+  tenantId: optional(text),
+});
 
-const resolvedSecret = named('ResolvedSecret', object({ reference: text, value: text }));
+const resolvedSecret = namedObject('ResolvedSecret', { reference: text, value: text });
 
-const secretResolutionError = named(
-  'SecretResolutionError',
-  object({
-    reference: text,
-    code: choice('ACCESS_DENIED', 'INVALID_REFERENCE', 'NOT_FOUND', 'UNREADABLE'),
-    message: text,
-  }),
-);
+const secretResolutionError = namedObject('SecretResolutionError', {
+  reference: text,
+  code: choice('ACCESS_DENIED', 'INVALID_REFERENCE', 'NOT_FOUND', 'UNREADABLE'),
+  message: text,
+});
 
-export const secretResolveResult = named(
-  'SecretResolveResult',
-  object({ resolved: listOf(resolvedSecret), errors: listOf(secretResolutionError) }),
-);
+export const secretResolveResult = namedObject('SecretResolveResult', {
+  resolved: listOf(resolvedSecret),
+  errors: listOf(secretResolutionError),
+});
 
-export const secretListRequest = named('SecretListRequest', object({ tenantId: optional(text) }));
+export const secretListRequest = namedObject('SecretListRequest', { tenantId: optional(text) });
 
-export const secretListResult = named('SecretListResult', object({ references: listOf(text) }));
+export const secretListResult = namedObject('SecretListResult', { references: listOf(text) });

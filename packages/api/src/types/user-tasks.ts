@@ -1,6 +1,7 @@
 /** The schemas of the published API for user tasks. */
+import { MAX_PAGE_ITEMS } from '../limits.js';
 import { choiceComparisons, dateComparisons, textComparisons } from '../schema/comparisons.js';
-import { listOf, object } from '../schema/composites.js';
+import { listOf, mapOf, namedObject, object } from '../schema/composites.js';
 import { filter } from '../schema/filter.js';
 import { document, flag, integer, key, text } from '../schema/scalars.js';
 import { named, nullable, optional } from '../schema/schema.js';
@@ -15,22 +16,30 @@ const CHANGEABLE = {
   priority: optional(integer),
 };
 
-export const userTaskAssignmentRequest = named(
-  'UserTaskAssignmentRequest',
-  object({ assignee: optional(text), allowOverride: optional(flag, true), action: optional(text) }),
-);
+/** A Grevy extension: attributes as the caller has read them. The request is rejected if one of them has changed since. */
+export const EXPECTED_ATTRIBUTES = {
+  expected: optional(object({ assignee: optional(text), ...CHANGEABLE }, 'refused')),
+};
 
-export const userTaskUpdateRequest = named(
-  'UserTaskUpdateRequest',
-  object({ changeset: optional(named('Changeset', object(CHANGEABLE, 'ignored'))), action: optional(text) }),
-);
+export const userTaskAssignmentRequest = namedObject('UserTaskAssignmentRequest', {
+  assignee: optional(text),
+  allowOverride: optional(flag, true),
+  action: optional(text),
+  ...EXPECTED_ATTRIBUTES,
+});
+
+export const userTaskUpdateRequest = namedObject('UserTaskUpdateRequest', {
+  changeset: optional(namedObject('Changeset', CHANGEABLE, 'ignored')),
+  action: optional(text),
+  ...EXPECTED_ATTRIBUTES,
+});
 
 /** The part of a job's result that a task listener gives. */
 export const TASK_LISTENER_RESULT = {
   denied: optional(flag),
   deniedReason: optional(text),
   corrections: optional(
-    named('JobResultCorrections', object({ assignee: optional(text), ...CHANGEABLE }, 'ignored')),
+    namedObject('JobResultCorrections', { assignee: optional(text), ...CHANGEABLE }, 'ignored'),
   ),
 };
 
@@ -45,31 +54,27 @@ export const userTaskAuditLogFilter = named(
   }),
 );
 
-export const userTaskCompletionRequest = named(
-  'UserTaskCompletionRequest',
-  object({
-    variables: optional(document),
-    action: optional(text),
-    /** A Grevy extension: the masked values that the submitted form has left unchanged, and for which it sends placeholders. */
-    keptValues: optional(document),
-  }),
-);
+export const userTaskCompletionRequest = namedObject('UserTaskCompletionRequest', {
+  variables: optional(document),
+  action: optional(text),
+  /** A Grevy extension: the masked values that the submitted form has left unchanged, and for which it sends placeholders. */
+  keptValues: optional(document),
+  /** A Grevy extension: the SHA-256 of each variable as the caller has read it, or an empty string if it did not exist. */
+  expectedVariables: optional(mapOf(text, MAX_PAGE_ITEMS)),
+});
 
-export const userTaskProperties = named(
-  'UserTaskProperties',
-  object({
-    action: text,
-    assignee: nullable(text),
-    candidateGroups: listOf(text),
-    candidateUsers: listOf(text),
-    changedAttributes: listOf(text),
-    dueDate: nullable(text),
-    followUpDate: nullable(text),
-    formKey: nullable(key),
-    priority: nullable(integer),
-    userTaskKey: nullable(key),
-  }),
-);
+export const userTaskProperties = namedObject('UserTaskProperties', {
+  action: text,
+  assignee: nullable(text),
+  candidateGroups: listOf(text),
+  candidateUsers: listOf(text),
+  changedAttributes: listOf(text),
+  dueDate: nullable(text),
+  followUpDate: nullable(text),
+  formKey: nullable(key),
+  priority: nullable(integer),
+  userTaskKey: nullable(key),
+});
 
 export const userTaskVariableFilter = named(
   'UserTaskVariableFilter',

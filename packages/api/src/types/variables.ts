@@ -1,13 +1,10 @@
 /** The schemas of the published API for variables. */
-import { object } from '../schema/composites.js';
+import { namedObject } from '../schema/composites.js';
 import { document, flag, int64 } from '../schema/scalars.js';
-import { named, optional } from '../schema/schema.js';
+import { optional } from '../schema/schema.js';
 
-export const setVariableRequest = named(
-  'SetVariableRequest',
-  object({
-    variables: document,
-    local: optional(flag, false),
-    operationReference: optional(int64),
-  }),
-);
+export const setVariableRequest = namedObject('SetVariableRequest', {
+  variables: document,
+  local: optional(flag, false),
+  operationReference: optional(int64),
+});

@@ -2,7 +2,6 @@
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { CatchEventDefinition } from '../model/event-definition.js';
 import { isInterruptingHandler } from '../model/skipped-error-events.js';
-import { groupBy } from '../group-by.js';
 
 /**
  * Groups the call activities by the ID of the process that they call. Calls whose process ID is an expression have the key
@@ -14,7 +13,7 @@ export function callersByProcessId(
   const calls = processes
     .flatMap(({ elements }) => elements)
     .filter((element) => element.elementType === 'CALL_ACTIVITY');
-  return groupBy(calls, ({ processId }) => (processId.kind === 'static' ? processId.text : undefined));
+  return Map.groupBy(calls, ({ processId }) => (processId.kind === 'static' ? processId.text : undefined));
 }
 
 /**

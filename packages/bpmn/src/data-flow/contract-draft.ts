@@ -9,7 +9,6 @@ import { ContractFlow } from './contract-flow.js';
 import type { DataFlow, PlacedRead } from './data-flow.js';
 import { startsProcess, type ElementData } from './element-data.js';
 import { Exchanges, type Exchange, type Section } from './exchanges.js';
-import { groupBy } from '../group-by.js';
 import { kindOfLiteral } from './literals.js';
 import { ACCEPTED_KINDS } from './mistakes/wrong-types.js';
 import type { ModelData } from './model-data.js';
@@ -70,7 +69,7 @@ export function draftContract(models: ModelData): ContractDraft {
 }
 
 function usesIn(writers: readonly Exchange[], wanted: Section): ReadonlyMap<string, readonly Exchange[]> {
-  return groupBy(
+  return Map.groupBy(
     writers.filter(({ section }) => section === wanted),
     ({ name = '' }) => name,
   );
@@ -140,7 +139,7 @@ function unwrittenByWriter(
       isRequired: !isGuarded && !(typeof writer === 'object' && writer.form),
     }));
   });
-  return groupBy(found, ({ writer }) => writer);
+  return Map.groupBy(found, ({ writer }) => writer);
 }
 
 function kindFromUse({ read, text }: PlacedRead): readonly (readonly [name: string | undefined, Kind])[] {
@@ -166,7 +165,7 @@ function inputsOf(flow: DataFlow, uses: readonly Exchange[]): readonly Property[
       shape: flow.valueAt(name, flow.positionOf(by, 'active')).shape,
     }));
   });
-  return [...groupBy(inputs, ({ name }) => name)].map(([name, all]) => ({
+  return [...Map.groupBy(inputs, ({ name }) => name)].map(([name, all]) => ({
     name,
     schema: schemaOf(flow.models.budget.union(all.map(({ shape }) => shape))),
     isRequired: all.length === uses.length,

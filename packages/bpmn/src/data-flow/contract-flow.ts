@@ -4,7 +4,7 @@
  */
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Contract } from './contract.js';
-import type { Stage } from './control-flow.js';
+import { ControlGraph, type Stage } from './control-flow.js';
 import { DataFlow } from './data-flow.js';
 import type { ElementData } from './element-data.js';
 import { Exchanges, returnsVariables } from './exchanges.js';
@@ -43,8 +43,11 @@ export class ContractFlow extends DataFlow {
     return { ...position, hidden: local === loop ? loop : outer };
   }
 
-  protected throwersOf(event: ProcessElement): readonly ProcessElement[] {
-    return this.exchanges.throws.get(event)?.map(({ from }) => from) ?? [];
+  protected graphOf(process: ExecutableProcess): ControlGraph {
+    return new ControlGraph(
+      process,
+      (event) => this.exchanges.throws.get(event)?.map(({ from }) => from) ?? [],
+    );
   }
 
   protected receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean {

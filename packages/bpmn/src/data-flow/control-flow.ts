@@ -24,16 +24,50 @@ export interface Point {
   rank: number;
 }
 
+/** One analysis's view of a graph. Its searches for paths are charged to the budget of that analysis. */
 export class ControlFlow {
+  readonly reachable: ReadonlySet<Point>;
+  readonly started: Point;
+  readonly #later = new Map<Point, ReadonlySet<Point>>();
+
+  constructor(
+    private readonly graph: ControlGraph,
+    private readonly budget: Budget,
+  ) {
+    this.reachable = graph.reachable;
+    this.started = graph.started;
+  }
+
+  at(drawn: ProcessElement, stage: Stage): Point {
+    return this.graph.at(drawn, stage);
+  }
+
+  /** Whether a write may happen before a read, although no path leads from one to the other. */
+  mayRace(write: Point, read: Point): boolean {
+    const { concurrent } = this.graph;
+    if (!this.reachable.has(write) || !(concurrent.has(write) || concurrent.has(read))) return false;
+    return !this.leadsTo(write, read) && !this.leadsTo(read, write);
+  }
+
+  leadsTo(from: Point, to: Point): boolean {
+    const later =
+      this.#later.get(from) ??
+      withSuccessors(new Set(this.budget.spend(this.reachable.size / 2) ? [from] : []));
+    this.#later.set(from, later);
+    return later.has(to);
+  }
+}
+
+/** The edges do not change once they are built, so several analyses may share a graph. */
+export class ControlGraph {
   /** The points that a token can reach. */
   readonly reachable: ReadonlySet<Point>;
   /** The point that follows all start events, so every instance passes it. */
   readonly started: Point;
   readonly #points = new Map<ProcessElement, Map<Stage, Point>>();
   /** The points whose order relative to other points is not determined by the graph, such as the points after a fork. */
-  readonly #concurrent = new Set<Point>();
+  readonly concurrent = new Set<Point>();
   readonly #ends = new Map<ProcessElement, Point>();
-  readonly #later = new Map<Point, ReadonlySet<Point>>();
   /** The point that follows every compensation throw event. */
   readonly #compensating: Point;
 
@@ -44,7 +78,6 @@ export class ControlFlow {
   constructor(
     process: ExecutableProcess,
     private readonly throwersOf: (event: ProcessElement) => readonly ProcessElement[],
-    private readonly budget: Budget,
   ) {
     this.started = newPoint(process, 'active');
     this.#compensating = newPoint(process, 'active');
@@ -67,7 +100,7 @@ export class ControlFlow {
     }
     this.reachable = rankFrom(this.at(process, 'entry'));
     for (const point of this.reachable) for (const next of point.successors) next.predecessors.push(point);
-    withSuccessors(this.#concurrent);
+    withSuccessors(this.concurrent);
   }
 
   at(drawn: ProcessElement, stage: Stage): Point {
@@ -76,21 +109,6 @@ export class ControlFlow {
     const point = points.get(stage) ?? newPoint(element, stage);
     this.#points.set(element, points.set(stage, point));
     return point;
-  }
-
-  /** Whether a write may happen before a read, although no path leads from one to the other. */
-  mayRace(write: Point, read: Point): boolean {
-    if (!this.reachable.has(write) || !(this.#concurrent.has(write) || this.#concurrent.has(read)))
-      return false;
-    return !this.leadsTo(write, read) && !this.leadsTo(read, write);
-  }
-
-  leadsTo(from: Point, to: Point): boolean {
-    const later =
-      this.#later.get(from) ??
-      withSuccessors(new Set(this.budget.spend(this.reachable.size / 2) ? [from] : []));
-    this.#later.set(from, later);
-    return later.has(to);
   }
 
   #linkStages(node: FlowNode | ExecutableProcess): void {
@@ -129,7 +147,7 @@ export class ControlFlow {
       isEventSubProcess || isAdHoc || ('attachedTo' in node && node.eventType !== 'COMPENSATION');
     const interruptsTask =
       'attachedTo' in node && node.interrupting && !('eventSubProcesses' in holder || 'loop' in holder);
-    if (isTriggered && !interruptsTask) this.#concurrent.add(entry);
+    if (isTriggered && !interruptsTask) this.concurrent.add(entry);
     if (node.elementType === 'START_EVENT' || (isTriggered && throwers.length === 0))
       link(isTriggered && holder.elementType === 'PROCESS' ? this.started : this.at(holder, 'active'), entry);
   }
@@ -152,7 +170,7 @@ export class ControlFlow {
     else if (node.outgoing.length === 0 && canEndScope(node))
       link(exit, interruptsScope(node) ? this.at(scope, 'result') : end);
     if (forks(node)) {
-      this.#concurrent.add(exit);
+      this.concurrent.add(exit);
       end.follows = 'some';
     }
     if ('event' in node && 'activityId' in node.event) link(this.at(node, 'active'), this.#compensating);
@@ -160,7 +178,7 @@ export class ControlFlow {
       const entry = this.at(handler, 'entry');
       entry.follows = 'all';
       for (const before of [this.at(node, 'output'), this.#compensating]) link(before, entry);
-      this.#concurrent.add(entry);
+      this.concurrent.add(entry);
     }
   }
 }

@@ -7,11 +7,11 @@ import type { XmlElement } from '@grevy/xml';
 import type { ExecutableProcess, ProcessElement } from '../model/elements.js';
 import type { Budget } from './budget.js';
 import { compensationScopesOf, type CompensationScope } from './compensation-scopes.js';
-import { ControlFlow, type Point, type Stage } from './control-flow.js';
+import { ControlFlow, type ControlGraph, type Point, type Stage } from './control-flow.js';
 import type { DecisionVariables } from './decision-variables.js';
 import type { Assignment, ElementData, ModelText } from './element-data.js';
 import type { FormVariables } from './form-variables.js';
-import { append, groupBy } from '../group-by.js';
+import { append } from '../grouping.js';
 import type { Inference } from './inference.js';
 import { LazyShapes } from './lazy-shapes.js';
 import type { ModelData } from './model-data.js';
@@ -105,8 +105,7 @@ export abstract class DataFlow {
    * Returns the places at which other processes call this process. The process starts with the variables that are visible there.
    */
   abstract callersOf(process: ExecutableProcess): readonly Position[];
-  /** Returns the elements that throw the error or escalation which this catch event catches, as far as they are known. */
-  protected abstract throwersOf(event: ProcessElement): readonly ProcessElement[];
+  protected abstract graphOf(process: ExecutableProcess): ControlGraph;
   /** Whether an element receives variables into its local or result scope even if it has no mappings. */
   protected abstract receivesInto(scope: 'local' | 'result', element: ProcessElement): boolean;
   /** Adds all writes of an element. */
@@ -162,8 +161,7 @@ export abstract class DataFlow {
 
   controlFlowOf(process: ExecutableProcess): ControlFlow {
     const controlFlow =
-      this.#controlFlows.get(process) ??
-      new ControlFlow(process, (event) => this.throwersOf(event), this.pathBudget);
+      this.#controlFlows.get(process) ?? new ControlFlow(this.graphOf(process), this.pathBudget);
     this.#controlFlows.set(process, controlFlow);
     return controlFlow;
   }
@@ -271,7 +269,7 @@ export abstract class DataFlow {
   protected add(by: ElementData, stage: Stage, name: string, write: Omit<Write, 'by' | 'point'>): void {
     const { point } = this.positionOf(by, stage);
     const scope = this.#targetOf(by, stage, name);
-    const placed = { ...write, by, point };
+    const placed = { by, point, ...write };
     scope.local(name).writes.push(placed);
     append(this.writes, name, placed);
     if (scope.parent === undefined && write.isOptional !== true) append(this.alwaysWritten, point, name);
@@ -309,13 +307,13 @@ export abstract class DataFlow {
     };
     // Mappings with the same target variable, such as `order.id` and `order.total`, form a single FEEL context entry. That entry
     // is evaluated where the first of these mappings stands.
-    for (const assignments of groupBy(
+    for (const assignments of Map.groupBy(
       by.assignments,
       ({ kind, variable }) => `${kind} ${variable}`,
     ).values()) {
       const parts = assignments.map((each) => ({
-        ...each,
         infer: this.#shapes.lazy(assignments, () => this.assignedBy(by, each)),
+        ...each,
       }));
       if (parts[0] === undefined) continue;
       const { kind, variable: name, source } = parts[0];
@@ -367,7 +365,7 @@ export abstract class DataFlow {
   /** Returns a view of the scope that resolves each variable to the value that it has at the given position in the process. */
   protected at(parent: Scope, position: Position | undefined): Scope {
     if (position === undefined) return parent;
-    return { ...EMPTY_SCOPE, parent, resolve: (name) => this.resolve(name, parent, position) };
+    return { parent, fields: EMPTY_SCOPE.fields, resolve: (name) => this.resolve(name, parent, position) };
   }
 
   #readAll(): void {

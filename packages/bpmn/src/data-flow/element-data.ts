@@ -81,27 +81,48 @@ export interface BpmnFile {
   readonly formOf: (reference: string) => FormVariables | undefined;
 }
 
+/** The part of an element's data that does not depend on other files. */
+type OwnData = Omit<ElementData, 'file' | 'form'>;
+
+/** `grevy dev` keeps a process and its XML while the file is unchanged, so their data is read only once. */
+const OWN_DATA = new WeakMap<ExecutableProcess, readonly OwnData[]>();
+
 /** Returns the data of each element of a process, beginning with the process itself. */
 export function elementDataOf(
   process: ExecutableProcess,
   { file, document, formOf }: BpmnFile,
 ): readonly ElementData[] {
+  const known = OWN_DATA.get(process);
+  // The same process may come with its XML parsed anew.
+  const all =
+    known !== undefined && known[0]?.xml === document.element(process.id)
+      ? known
+      : ownDataOf(process, document);
+  OWN_DATA.set(process, all);
+  return all.map((own) => {
+    const form = extensionOf(own.xml, 'formDefinition');
+    return {
+      file,
+      form: form && formOf(form.attribute('formId') ?? form.attribute('formKey') ?? ''),
+      ...own,
+    };
+  });
+}
+
+function ownDataOf(process: ExecutableProcess, document: BpmnDocument): readonly OwnData[] {
   return process.elements.flatMap((element) => {
     const xml = document.element(element.id);
     if (xml === undefined || element.elementType === 'MULTI_INSTANCE_BODY') return [];
     const texts = [...textsOf(xml, document)];
     const inputs = inputsByTarget(element);
-    const form = extensionOf(xml, 'formDefinition');
     const example = parseForm(settingOf(xml, EXAMPLE_PROPERTY) ?? 'null');
     const worker = 'event' in element ? element.event : element;
     return {
-      file,
       xml,
       process,
       element,
       texts,
       assignments: texts.flatMap((text) => assignmentsOf(text, inputs)),
-      form: form && formOf(form.attribute('formId') ?? form.attribute('formKey') ?? ''),
       job: 'job' in worker ? worker.job : undefined,
       listeners: listenersOf(element),
       example,

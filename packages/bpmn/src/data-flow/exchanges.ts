@@ -9,7 +9,7 @@ import { isConnectorJob } from '../warnings/external-needs.js';
 import { callersByProcessId, catchersOf } from './caught-errors.js';
 import type { Contract, JobContract, Payload } from './contract.js';
 import { settingOf, startsProcess, throwsEvent, type ElementData } from './element-data.js';
-import { append } from '../group-by.js';
+import { append } from '../grouping.js';
 import type { ModelData } from './model-data.js';
 import { SchemaShapes } from './schema-shapes.js';
 import { ANY_VARIABLES, NO_VARIABLES, unionOfObjects, type ObjectShape } from './shape.js';

@@ -110,7 +110,7 @@ export class Inference {
 
   #report(read: Read): void {
     const { tested, expectsNull } = this.#assumed;
-    this.onRead?.({ ...read, isConditional: expectsNull || tested.length > 0 });
+    this.onRead?.({ isConditional: expectsNull || tested.length > 0, ...read });
   }
 
   #operand(node: Node, scope: Scope): Operand {

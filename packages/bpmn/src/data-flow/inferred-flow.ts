@@ -2,8 +2,9 @@
  * Infers the data flow of models that have no contract for their variables. Workers and clients may then write anything, so a
  * variable's type is inferred from the models alone: it is the union of all types that they write to the variable.
  */
-import type { ProcessElement } from '../model/elements.js';
+import type { ExecutableProcess } from '../model/elements.js';
 import { Budget } from './budget.js';
+import { ControlGraph } from './control-flow.js';
 import { DataFlow } from './data-flow.js';
 import { writesUnknownVariables, type Assignment, type ElementData } from './element-data.js';
 import { Inference } from './inference.js';
@@ -12,6 +13,9 @@ import { withNullFrom } from './origins.js';
 import type { Position } from './reaching-writes.js';
 import { lookUp, presentValue, type Read, type Scope, type Value } from './scope.js';
 import { isUnknown, NEVER, orElse, UNKNOWN, type Shape } from './shape.js';
+
+/** Without a contract, a graph depends only on its process, which `grevy dev` keeps while its file is unchanged. */
+const GRAPHS = new WeakMap<ExecutableProcess, ControlGraph>();
 
 export class InferredFlow extends DataFlow {
   constructor(models: ModelData) {
@@ -25,8 +29,10 @@ export class InferredFlow extends DataFlow {
     return [];
   }
 
-  protected throwersOf(): readonly ProcessElement[] {
-    return [];
+  protected graphOf(process: ExecutableProcess): ControlGraph {
+    const graph = GRAPHS.get(process) ?? new ControlGraph(process, () => []);
+    GRAPHS.set(process, graph);
+    return graph;
   }
 
   protected receivesInto(): boolean {

@@ -5,7 +5,6 @@ import { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 import { ContractFlow } from './contract-flow.js';
 import type { ElementData } from './element-data.js';
 import type { Section } from './exchanges.js';
-import { groupBy } from '../group-by.js';
 import { InferredFlow } from './inferred-flow.js';
 import type { ModelData } from './model-data.js';
 import { SchemaShapes } from './schema-shapes.js';
@@ -96,7 +95,7 @@ export function modelTypesOf(models: ModelData): ModelTypes {
     const uses = elements.flatMap((data) =>
       data.texts.flatMap((text) => (text.xml.localName === type ? { data, ...text } : [])),
     );
-    const byName = groupBy(uses, ({ text, feel }) => (feel === undefined ? text : undefined));
+    const byName = Map.groupBy(uses, ({ text, feel }) => (feel === undefined ? text : undefined));
     return mapValues(
       byName,
       (group, name) => declared(`${type}s`, name) ?? variables.sentTo(group.map(({ data }) => data)),
@@ -108,7 +107,7 @@ export function modelTypesOf(models: ModelData): ModelTypes {
   const userTasks = elements.filter(({ element }) => element.elementType === 'USER_TASK');
   return {
     processes: new Map(
-      [...groupBy(elements, ({ process }) => process)].map(([process, members]) => [
+      [...Map.groupBy(elements, ({ process }) => process)].map(([process, members]) => [
         process.id,
         {
           start: startOf(process, members),
@@ -118,7 +117,7 @@ export function modelTypesOf(models: ModelData): ModelTypes {
       ]),
     ),
     jobTypes: mapValues(
-      groupBy(jobs, ({ job: { type } }) => (type.kind === 'static' ? type.text : undefined)),
+      Map.groupBy(jobs, ({ job: { type } }) => (type.kind === 'static' ? type.text : undefined)),
       jobTypeOf,
     ),
     messages: events('message'),
@@ -128,7 +127,7 @@ export function modelTypesOf(models: ModelData): ModelTypes {
       output: decision.shape,
     })),
     userTasks: mapValues(
-      groupBy(userTasks, ({ element }) => element.id),
+      Map.groupBy(userTasks, ({ element }) => element.id),
       (tasks, id) =>
         declared('userTasks', id, tasks[0]?.form?.submitted('partial')) ?? variables.sentTo(tasks, true),
     ),

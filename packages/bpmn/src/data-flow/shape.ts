@@ -1,6 +1,5 @@
 /** The inferred type of a value: a union of scalar types, an object and a list. */
 import { DATA_FLOW_LIMITS } from '../limits.js';
-import { groupBy } from '../group-by.js';
 
 /**
  * The scalar types of the analysis. A `temporal` value becomes a string when it is stored in a variable, and `unknown` stands for
@@ -186,7 +185,7 @@ export function patched(patch: Shape, old: () => Shape): Shape {
  */
 export function mergeFields(lists: readonly Fields[]): Fields {
   const merged = new Map<string, Field>();
-  for (const [name, entries] of groupBy(
+  for (const [name, entries] of Map.groupBy(
     lists.flatMap((fields) => [...fields]),
     ([key]) => key,
   )) {

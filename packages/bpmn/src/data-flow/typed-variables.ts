@@ -6,7 +6,6 @@ import type { Point } from './control-flow.js';
 import type { DataFlow } from './data-flow.js';
 import { DefiniteAssignment } from './definite-assignment.js';
 import type { ElementData } from './element-data.js';
-import { groupBy } from '../group-by.js';
 import { isNullable } from './nulls.js';
 import { chainOf, type Scope } from './scope.js';
 import { mergeFields, NULL, UNKNOWN, type Field, type Fields, type ObjectShape } from './shape.js';
@@ -36,8 +35,8 @@ export class TypedVariables {
   constructor(private readonly flow: DataFlow) {
     const { elements, decisions, processes } = flow.models;
     const processIds = new Set(processes.map(({ id }) => id));
-    const reads = groupBy(flow.reads, ({ by }) => by && flow.scopesOf(by).root);
-    for (const [root, members] of groupBy(elements, (data) => flow.scopesOf(data).root)) {
+    const reads = Map.groupBy(flow.reads, ({ by }) => by && flow.scopesOf(by).root);
+    for (const [root, members] of Map.groupBy(elements, (data) => flow.scopesOf(data).root)) {
       const references = members.flatMap(({ element }) => [...referencesOfElement(element)]);
       const called = new Set(
         references

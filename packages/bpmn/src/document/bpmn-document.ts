@@ -3,7 +3,7 @@
  * share. Invariant: the file follows the schema (schema/bpmn-schema.ts), so required attributes exist and ids are unique.
  */
 import type { XmlDocument, XmlElement } from '@grevy/xml';
-import { append } from '../group-by.js';
+import { append } from '../grouping.js';
 import { BPMN_NAMESPACE, ZEEBE_NAMESPACE } from './namespaces.js';
 import { Semantics } from './semantics.js';
 
@@ -69,10 +69,7 @@ export class BpmnDocument {
   #indexReferences(element: XmlElement): void {
     for (const [attribute, type] of ROOT_REFERENCES) {
       const target = this.reference(element, attribute, type);
-      if (target === undefined) continue;
-      const referring = this.#referring.get(target);
-      if (referring === undefined) this.#referring.set(target, [element]);
-      else referring.push(element);
+      if (target !== undefined) append(this.#referring, target, element);
     }
     for (const child of element.children) this.#indexReferences(child);
   }

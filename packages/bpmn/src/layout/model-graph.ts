@@ -2,7 +2,7 @@
 import { descendantsOf, type XmlElement } from '@grevy/xml';
 import { FLOW_NODES, SUB_PROCESSES } from '../document/element-kinds.js';
 import { BPMN_NAMESPACE } from '../document/namespaces.js';
-import { append } from '../group-by.js';
+import { append } from '../grouping.js';
 
 export interface Connection {
   readonly element: XmlElement;

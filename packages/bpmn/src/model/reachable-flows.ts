@@ -1,5 +1,5 @@
 /** Finds the paths that lead to a joining gateway (spec 30 §2.1). */
-import { append } from '../group-by.js';
+import { append } from '../grouping.js';
 import type { FlowNode, ProcessElement, SequenceFlow } from './elements.js';
 
 /** For each node, the incoming flows of the gateway that a token there can reach without passing through the gateway. */

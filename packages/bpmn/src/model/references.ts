@@ -14,8 +14,13 @@ export interface Reference {
   readonly binding: DecisionBinding;
 }
 
+const REFERENCES = new WeakMap<ExecutableProcess, readonly Reference[]>();
+
 export function referencesOf(process: ExecutableProcess): readonly Reference[] {
-  return process.elements.flatMap((element) => [...referencesOfElement(element)]);
+  const references =
+    REFERENCES.get(process) ?? process.elements.flatMap((element) => [...referencesOfElement(element)]);
+  REFERENCES.set(process, references);
+  return references;
 }
 
 export function* referencesOfElement(element: ProcessElement): Generator<Reference> {

@@ -53,7 +53,8 @@ interface Finding extends ModelProblem {
 class LoopSearch {
   /** Elements from which no loop can be reached. */
   readonly #cleared = new Set<FlowNode>();
-  readonly #path: FlowNode[] = [];
+  /** The search keeps its own stack, because the longest path that is allowed would overflow the call stack. */
+  readonly #path: { readonly node: FlowNode; readonly successors: Iterator<FlowNode, undefined> }[] = [];
   readonly #onPath = new Set<FlowNode>();
 
   constructor(
@@ -63,12 +64,18 @@ class LoopSearch {
 
   search(process: ExecutableProcess): Finding | undefined {
     for (const start of startsOf(process)) {
-      const finding = this.#visit(start);
+      let finding = this.#visit(start);
+      for (let last; finding === undefined && (last = this.#path.at(-1)) !== undefined;) {
+        const next = last.successors.next().value;
+        if (next === undefined) this.#leave(last.node);
+        else finding = this.#visit(next);
+      }
       if (finding !== undefined) return finding;
     }
     return undefined;
   }
 
+  /** Adds a node to the path, unless the search ends at that node. */
   #visit(node: FlowNode): Finding | undefined {
     // Visits are charged to the meter, because a called process is traversed again for each process that calls it.
     this.meter?.lookups(BPMN_LIMITS.lookupsPerVisit);
@@ -83,21 +90,20 @@ class LoopSearch {
         message: 'Process contains a very long chain of tasks of type [MANUAL_TASK, TASK, CALL_ACTIVITY]',
       };
     }
-    this.#path.push(node);
-    this.#onPath.add(node);
     const successors = this.#successorsOf(node);
     if (successors === undefined) {
       const message = 'The called process has no start event without a trigger';
       return { kind: 'noStartEvent', elementId: node.id, message };
     }
-    for (const next of successors) {
-      const finding = this.#visit(next);
-      if (finding !== undefined) return finding;
-    }
+    this.#path.push({ node, successors: successors.values() });
+    this.#onPath.add(node);
+    return undefined;
+  }
+
+  #leave(node: FlowNode): void {
     this.#path.pop();
     this.#onPath.delete(node);
     this.#cleared.add(node);
-    return undefined;
   }
 
   /** Returns the nodes that a token visits next, or undefined if the node calls a process that has no none start event. */
@@ -112,7 +118,8 @@ class LoopSearch {
   }
 
   #loopFrom(node: FlowNode): Finding {
-    const ids = [...this.#path.slice(this.#path.indexOf(node)), node].map(({ id }) => id);
+    const nodes = this.#path.map((step) => step.node);
+    const ids = [...nodes.slice(nodes.indexOf(node)), node].map(({ id }) => id);
     const message = `Processes are not allowed to contain a straight-through processing loop: ${ids.join(' > ')}`;
     return { kind: 'loop', elementId: node.id, message };
   }

@@ -5,7 +5,7 @@
 import type { XmlElement } from '@grevy/xml';
 import { activatableChildrenOf } from '../document/ad-hoc-sub-process.js';
 import { childOf, childrenOf, idOf, type BpmnDocument } from '../document/bpmn-document.js';
-import { append } from '../group-by.js';
+import { append } from '../grouping.js';
 
 /** Marks a flow node that tokens can reach from more than one of the elements that the ad-hoc sub-process can activate. */
 const SEVERAL = Symbol('several');

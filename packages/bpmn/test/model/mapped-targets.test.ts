@@ -1,12 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  leavesOf,
-  mappedTargetsOf,
-  originOf,
-  outerReadsOf,
-  type MappedRead,
-  type MappedTarget,
-} from '../../src/index.js';
+import { leavesOf, mappedTargetsOf, originOf, type MappedRead, type MappedTarget } from '../../src/index.js';
+import { outerReadsOf } from '../../src/model/mapped-targets.js';
 import { nodeOf, processFile, processOf, serviceTask } from '../files.js';
 
 /** Each line is `target source`. */

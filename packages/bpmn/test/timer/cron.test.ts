@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { nextExecution, parseCron } from '../../src/timer/cron.js';
@@ -84,7 +84,7 @@ describe('in the hour that the end of summer time repeats', () => {
   propertyTest(
     'a schedule of every minute never stands still, whatever the zone and its rules',
     { quick: 20, full: 200 },
-    (numRuns) => {
+    async (numRuns) => {
       const zone = fc.constantFrom(
         ...['Europe/Berlin', 'Europe/Dublin', 'America/Havana', 'America/St_Johns', 'Atlantic/Azores'],
         ...['Australia/Lord_Howe', 'Africa/Casablanca', 'Asia/Tehran', 'Antarctica/Troll', 'Pacific/Apia'],
@@ -92,7 +92,7 @@ describe('in the hour that the end of summer time repeats', () => {
       const minute = fc.integer({ min: Date.UTC(2005) / 60_000, max: Date.UTC(2035) / 60_000 });
       const isChange = (at: number, id: string) =>
         offsetMsAt(at * 60_000, zoneOf(id)) !== offsetMsAt((at + 24 * 60) * 60_000, zoneOf(id));
-      fc.assert(
+      await fc.assert(
         fc.property(zone, minute, fc.integer({ min: 0, max: 180 }), (id, start, extra) => {
           // The last minute before a change of the offset, if one comes within the year; then up to three hours on.
           let day = start;

@@ -5,28 +5,22 @@ const BPMN = 'http://www.omg.org/spec/BPMN/20100524/MODEL';
 
 describe('a file that is not well-formed is refused with the message of the XML parser', () => {
   it.each([
-    ['', 'Line=1: Premature end of file.'],
-    ['no xml', 'Line=1: Content is not allowed in prolog.'],
-    [
-      definitions('<process>'),
-      'Line=4: The element type "process" must be terminated by the matching end-tag "</process>".',
-    ],
+    ['', 'Line=1: document must contain a root element.'],
+    ['no xml', 'Line=1: text data outside of root node.'],
+    [definitions('<process>'), 'Line=4: unexpected close tag (in <process> of line 3).'],
     [
       definitions('').replace('</definitions>', ''),
-      'Line=4: XML document structures must start and end within the same entity.',
+      'Line=4: unclosed tag: definitions (in <definitions> of line 2).',
     ],
-    [definitions('<p:b/>'), 'Line=3: The prefix "p" for element "p:b" is not bound.'],
-    [
-      definitions('<process p:b=""/>'),
-      'Line=3: The prefix "p" for attribute "p:b" associated with an element type "process" is not bound.',
-    ],
+    [definitions('<p:b/>'), 'Line=3: unbound namespace prefix: "p" (in <definitions> of line 2).'],
+    [definitions('<process p:b=""/>'), 'Line=3: unbound namespace prefix: "p" (in <definitions> of line 2).'],
   ])('%j', (file, message) => {
     expect(blockOf(file)).toBe(`'f.bpmn': Fatal Error: URI=null ${message}`);
   });
 
   it('is one with a DOCTYPE', () => {
     expect(blockOf('<!DOCTYPE a><a/>')).toMatch(
-      /^'f\.bpmn': Fatal Error: URI=null Line=1: DOCTYPE is disallowed/,
+      /^'f\.bpmn': Fatal Error: URI=null Line=1: A DOCTYPE is not allowed/,
     );
   });
 });

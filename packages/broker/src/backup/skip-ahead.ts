@@ -1,6 +1,6 @@
 /** After records were lost, a partition skips the keys and positions that those records may have had (ADR 76). */
 import { type AppendRequest, encodeRecords } from '@grevy/log';
-import { DEFAULT_TENANT_ID, MAX_KEY_COUNTER, NO_KEY, type RecordOf } from '@grevy/protocol';
+import { MAX_KEY_COUNTER, NO_KEY, type RecordOf, PLAIN_ENVELOPE } from '@grevy/protocol';
 import { MAX_POSITIONS_OF_BATCH, SKIP_EPOCH_MS, SKIP_MARGIN, SKIPPED_PER_MS } from '../limits.js';
 import type { PartitionEnd } from './partition-end.js';
 
@@ -46,21 +46,15 @@ export function* batchesOfSkip(skip: Skip): Generator<AppendRequest> {
 
 function skippedAt(position: number, skip: Skip): RecordOf<'LOWEST_KEY'> {
   return {
+    ...PLAIN_ENVELOPE,
     position,
-    sourceRecordPosition: -1,
     key: NO_KEY,
     timestamp: skip.timestamp,
     recordType: 'EVENT',
     valueType: 'LOWEST_KEY',
     intent: 'SKIPPED',
-    rejectionType: 'NULL_VAL',
-    rejectionReason: '',
     brokerVersion: skip.brokerVersion,
     partitionId: skip.partitionId,
-    authorizedTenants: [DEFAULT_TENANT_ID],
-    recordVersion: 1,
-    processedInBatch: false,
-    operationReference: undefined,
     value: { counter: skip.floor, previousCounter: skip.keyCounter },
   };
 }

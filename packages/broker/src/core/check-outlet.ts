@@ -6,8 +6,6 @@ import type { DeliveryBarrier } from './command-exchange.js';
 export interface CheckOutlet {
   /** Appends commands to this partition's log. */
   write(commands: readonly DueCommand[]): void;
-  /** Returns the highest feature level that a command written now may require. */
-  writableFeatureLevel(): number;
   /** Sends a command to another partition without a sequence number, so the command may be lost. */
   send(command: CommandRequest): void;
   /**

@@ -16,11 +16,13 @@ import {
   FEATURE_LEVELS,
   LATEST_FEATURE_LEVEL,
   NO_KEY,
+  PREVIOUS_RELEASE,
   requiredFeatureLevel,
   type AnyRecord,
   type CommandRequest,
   type CommandSequence,
   type Delivery,
+  type RequestTag,
 } from '@grevy/protocol';
 import type { ReceivedCommand } from './command-queue.js';
 import { InboxReceiver } from './inbox-receiver.js';
@@ -60,14 +62,15 @@ export class CommandExchange {
     this.#addPeers(currentPartitionCount(engine));
   }
 
-  /** The highest feature level that every broker can read. */
-  get writableFeatureLevel(): number {
-    return Math.max(this.engine.state.featureLevel.current, this.clusterFeatureLevel());
+  /** The highest feature level that every broker can read. No running broker is older than the previous release. */
+  get #writableFeatureLevel(): number {
+    const stored = this.engine.state.featureLevel.current;
+    return Math.max(stored, this.clusterFeatureLevel(), PREVIOUS_RELEASE.featureLevel);
   }
 
   /** Whether every broker runs a version that can read this command, so that it may be written to the log. */
   mayWrite(command: Parameters<typeof requiredFeatureLevel>[0]): boolean {
-    const level = this.writableFeatureLevel;
+    const level = this.#writableFeatureLevel;
     return level === LATEST_FEATURE_LEVEL || requiredFeatureLevel(command) <= level;
   }
 
@@ -101,20 +104,28 @@ export class CommandExchange {
    * Must be called when a command is written to the log. Returns the bookkeeping data to store with the command, if any, and also
    * applies that data to the engine's state.
    * @param sequence set only if the command comes from another partition
+   * @param tag set only if the command comes from a cluster's gateway
    */
-  logged(command: AnyRecord, sequence: CommandSequence | undefined): Uint8Array | undefined {
+  logged(
+    command: AnyRecord,
+    sequence: CommandSequence | undefined,
+    tag?: RequestTag,
+  ): Uint8Array | undefined {
     const { position } = command;
     const { outbox, featureLevel } = this.engine.state;
     let attachment: Attachment = EMPTY_ATTACHMENT;
-    let level = this.clusterFeatureLevel();
+    let level = this.#writableFeatureLevel;
     if (sequence !== undefined) {
       const { fromPartitionId: partitionId } = sequence;
       this.#peerOf(partitionId)?.receiver.logged({ position, sequence: sequence.sequence });
       attachment = { ...attachment, received: [{ partitionId, sequence: sequence.sequence }] };
-      // A partition numbers its commands only if every broker supports exactly-once delivery. So receiving a numbered command
-      // proves that the cluster has reached that feature level.
-      level = Math.max(level, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
+      // The sender has written this command, which proves that the cluster has reached the command's feature level.
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
+    }
+    if (tag !== undefined) {
+      attachment = { ...attachment, requests: [tag] };
+      // A gateway tags a request only after it has found that every broker can read tags.
+      level = Math.max(level, FEATURE_LEVELS.GREVY_2_0);
     }
     if (level > featureLevel.current) attachment = { ...attachment, featureLevel: level };
     for (const { partitionId, sender } of this.#peers) {

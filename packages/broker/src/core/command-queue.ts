@@ -1,7 +1,7 @@
 /**
  * The commands on their way to the engine. A command is first queued to be written to the log, and then queued to be processed.
  */
-import type { AnyRecord, CommandSequence, Delivery, Sender } from '@grevy/protocol';
+import type { AnyRecord, CommandSequence, Delivery, RequestTag, Sender } from '@grevy/protocol';
 import type { Chain, DueCommand, RequestId } from '@grevy/engine';
 
 /** A command that gets no response, because it comes from the broker itself or from another partition. */
@@ -14,6 +14,7 @@ export interface IncomingCommand {
   readonly requestId: RequestId | undefined;
   readonly operationReference?: bigint | undefined;
   readonly sender?: Sender | undefined;
+  readonly tag?: RequestTag | undefined;
   /** Set only for a command that comes from the outbox of another partition. */
   readonly sequence?: CommandSequence | undefined;
 }

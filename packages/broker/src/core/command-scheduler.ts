@@ -19,7 +19,7 @@ import { PostponedCommands } from './postponed-commands.js';
 /** The commands on the log that have not been processed. Each list is in log order. */
 export interface UnprocessedCommands {
   readonly postponed: Iterable<AnyRecord>;
-  readonly queued: Iterable<AnyRecord>;
+  readonly queued: Iterable<Pick<LoggedCommand, 'record' | 'requestId'>>;
 }
 
 interface PostponedCommand extends LoggedCommand {
@@ -56,9 +56,9 @@ export class CommandScheduler {
     for (const record of postponed) this.#postpone({ record, chain: inherited, keepsPlace: false });
     const keepsPlace = this.#postponed.size === 0;
     inherited.isLarge = !keepsPlace;
-    for (const record of queued) {
+    for (const { record, requestId } of queued) {
       const chain = record.sourceRecordPosition >= 0 ? inherited : engine.chains.of(record);
-      this.push({ record, chain, keepsPlace });
+      this.push({ record, chain, keepsPlace, requestId });
     }
   }
 
@@ -156,11 +156,7 @@ export class CommandScheduler {
   }
 
   #isToBePostponed({ record, chain, keepsPlace }: LoggedCommand): boolean {
-    return (
-      (chain.isDemanding || (chain.isLarge && !keepsPlace)) &&
-      isElementCommand(record) &&
-      this.engine.state.featureLevel.has('GREVY_1_1')
-    );
+    return (chain.isDemanding || (chain.isLarge && !keepsPlace)) && isElementCommand(record);
   }
 
   #postpone(command: LoggedCommand): void {

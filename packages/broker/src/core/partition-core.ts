@@ -31,42 +31,25 @@ import {
   type Key,
   type ValueType,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { CommandLimiter } from '../flow-control/command-limiter.js';
-import { DEFAULT_FLOW_CONTROL, type FlowControlSettings } from '../flow-control/flow-control-settings.js';
+import { DEFAULT_FLOW_CONTROL } from '../flow-control/flow-control-settings.js';
 import type { ShedProcess } from '../flow-control/shed-starts.js';
 import { MAX_REMEDY_BYTES, MAX_WAITING_COMMANDS, MAX_WAITING_INTERNAL_COMMANDS } from '../limits.js';
 import type { CheckOutlet } from './check-outlet.js';
-import type { CheckSettings } from './check-settings.js';
 import { CommandExchange } from './command-exchange.js';
 import { Fifo, type IncomingCommand, type ReceivedCommand } from './command-queue.js';
-import { CommandScheduler, type UnprocessedCommands } from './command-scheduler.js';
+import { CommandScheduler } from './command-scheduler.js';
+import type { CoreSettings, CoreStart } from './core-settings.js';
 import type { CountEvent } from './counted-events.js';
 import { misrouted } from './misrouted-commands.js';
 import type { Moment } from './moment.js';
 import { responseToQuery } from './queries.js';
 import { ScheduledChecks } from './scheduled-checks.js';
+import { TaggedRequests } from './tagged-requests.js';
+import { termCommands } from './term-commands.js';
 import { TurnWriter } from './turn-writer.js';
 import { joinTurns, Turn, type TurnResult } from './turn.js';
-
-export interface CoreSettings {
-  /** The back-pressure algorithm for clients' commands. The default is `aimd`, and `none` disables back-pressure. */
-  readonly flowControl?: FlowControlSettings | 'none' | undefined;
-  readonly checks?: CheckSettings | undefined;
-  /** The positions of the commands that an operator wants to skip. */
-  readonly skippedCommands?: readonly number[] | undefined;
-  /** Returns the highest feature level that every broker can currently read. It is omitted if no other broker reads the log. */
-  readonly clusterFeatureLevel?: (() => number) | undefined;
-  /** The position that this replica's read model has reached; undefined while no read model is being written. */
-  readonly historyPosition?: (() => number | undefined) | undefined;
-}
-
-/** The end of the log at the moment when this leader takes over. */
-export interface CoreStart extends UnprocessedCommands {
-  /** Position of the last record on the log, which the state reflects. */
-  readonly position: number;
-  /** Position of the newest command that was processed. */
-  readonly highestProcessedPosition: number;
-}
 
 /** The outcome of a command that was refused, or that got no response from the engine. */
 export type CommandFailure = Extract<CommandOutcome, { readonly kind: 'failed' }>;
@@ -88,6 +71,7 @@ export class PartitionCore {
   readonly #limiter: CommandLimiter;
   readonly #exchange: CommandExchange;
   readonly #checks: ScheduledChecks;
+  readonly #tagged: TaggedRequests;
   readonly #skippedCommands: ReadonlySet<number>;
   /** The commands that the scheduled checks send to other partitions in the next turn. */
   #repeated: PostCommitTask[] = [];
@@ -112,12 +96,13 @@ export class PartitionCore {
 
   constructor(
     readonly engine: Engine,
-    { position, highestProcessedPosition, ...unprocessed }: CoreStart,
+    { position, highestProcessedPosition, postponed, queued }: CoreStart,
     {
       flowControl = DEFAULT_FLOW_CONTROL,
       checks,
       skippedCommands,
       historyPosition,
+      jobTimeoutGraceMs = 0,
       clusterFeatureLevel = () => LATEST_FEATURE_LEVEL,
     }: CoreSettings,
     at: Moment,
@@ -125,7 +110,13 @@ export class PartitionCore {
     this.#lastPosition = position;
     this.#startedAt = at;
     this.#highestProcessedPosition = highestProcessedPosition;
-    this.#logged = new CommandScheduler(engine, unprocessed, position);
+    this.#tagged = new TaggedRequests(engine, () => (this.#lastRequestId += 1));
+    const inherited = queued.map(({ record, tag }) => ({
+      record,
+      requestId: tag && this.#tagged.inherit(tag),
+    }));
+    this.#lastLoggedRequest = this.#lastReleasedRequest = this.#lastRequestId;
+    this.#logged = new CommandScheduler(engine, { postponed, queued: inherited }, position);
     this.#writer = new TurnWriter(engine);
     this.#limiter = new CommandLimiter(
       flowControl === 'none' ? undefined : flowControl,
@@ -142,7 +133,6 @@ export class PartitionCore {
     this.#exchange = new CommandExchange(engine, position, clusterFeatureLevel);
     const outlet: CheckOutlet = {
       write: (commands) => commands.forEach((command) => this.#push(command)),
-      writableFeatureLevel: () => this.#exchange.writableFeatureLevel,
       send: (command) => this.#repeated.push({ kind: 'send-command', command }),
       barrier: () => {
         const isSettled = this.#exchange.barrier();
@@ -152,7 +142,8 @@ export class PartitionCore {
           partitionId === this.partitionId ? this.#logged.queued.length === 0 : isSettled(partitionId);
       },
     };
-    this.#checks = new ScheduledChecks(engine, outlet, checks, at);
+    outlet.write(termCommands(engine, position));
+    this.#checks = new ScheduledChecks(engine, outlet, checks, at, jobTimeoutGraceMs);
   }
 
   get partitionId(): number {
@@ -167,6 +158,15 @@ export class PartitionCore {
   /** Position up to which all commands have been processed. */
   get lastProcessedPosition(): number {
     return Math.min(this.#highestProcessedPosition, this.#logged.postponed.oldestPosition - 1);
+  }
+
+  get hasEnded(): boolean {
+    return this.#phase === 'ENDED';
+  }
+
+  /** See `TaggedRequests.open`. */
+  get openRequests(): TaggedRequests['open'] {
+    return this.#tagged.open;
   }
 
   get isPaused(): boolean {
@@ -212,14 +212,15 @@ export class PartitionCore {
 
   /** Queues a client's command, or returns the reason for refusing it. */
   offer<V extends ValueType>(request: CommandRequest<V>, monotonicMs: number): Offer {
-    const { valueType, intent, key, value, authorizedTenants, operationReference, sender } = request;
+    const { valueType, intent, key, value, authorizedTenants, operationReference, sender, tag } = request;
     const command = { valueType, intent, key, value } as DueCommand;
     const refusal = this.#refusal(command, request, monotonicMs);
     if (refusal !== undefined) return refusal;
     const requestId = (this.#lastRequestId += 1);
     if (isRemedy(command)) this.#lastRemedyRequest = requestId;
     this.#limiter.accepted(requestId, command, monotonicMs);
-    this.#incoming.push({ command, authorizedTenants, requestId, operationReference, sender });
+    if (tag !== undefined) this.#tagged.accept(requestId, tag);
+    this.#incoming.push({ command, authorizedTenants, requestId, operationReference, sender, tag });
     return { kind: 'accepted', requestId };
   }
 
@@ -341,7 +342,14 @@ export class PartitionCore {
       },
     };
     this.#repeated = [];
-    const turn = new Turn(this.engine, this.#exchange, start, this.#skippedCommands, this.#writer);
+    const turn = new Turn(
+      this.engine,
+      this.#exchange,
+      this.#tagged,
+      start,
+      this.#skippedCommands,
+      this.#writer,
+    );
     const queues = { bans: this.#bans, incoming: this.#incoming, logged: this.#logged };
     if (this.#bans.length > 0) this.#checks.instanceBanned();
     const work = this.#checksDueDates ? 'all' : 'urgent';
@@ -469,8 +477,7 @@ export class PartitionCore {
     }
     if (!this.#exchange.mayWrite(request)) return upgradeNotFinished();
     if (this.engine.hasCapacityFor(command)) return undefined;
-    const message = 'Request size is above configured maxMessageSize.';
-    return { kind: 'failed', code: 'MALFORMED_REQUEST', message };
+    return { kind: 'failed', code: 'MALFORMED_REQUEST', message: errorMessageOf('COMMAND_TOO_LARGE') };
   }
 
   #notSent(): CommandFailure {

@@ -9,7 +9,8 @@ import { ATTACHMENT_CODEC, type Engine, isElementCommand } from '@grevy/engine';
 import { type AnyRecord, BatchReader, decodeRecord, invariant } from '@grevy/protocol';
 import { Fifo } from './command-queue.js';
 import type { Moment } from './moment.js';
-import { PartitionCore, type CoreSettings } from './partition-core.js';
+import type { CoreSettings } from './core-settings.js';
+import { PartitionCore } from './partition-core.js';
 import { PostponedCommands } from './postponed-commands.js';
 
 /** Some consecutive records of the log. */
@@ -29,7 +30,7 @@ export interface ReplayStart {
 export const FROM_THE_BEGINNING: ReplayStart = { position: 0, lastProcessedPosition: 0 };
 
 export class Replay {
-  readonly #queued = new Fifo<AnyRecord>();
+  readonly #queued = new Fifo<{ readonly record: AnyRecord; readonly attachment: Uint8Array | undefined }>();
   readonly #postponed = new PostponedCommands();
   #position: number;
   /** The position of the newest command that was processed. */
@@ -53,11 +54,6 @@ export class Replay {
   /** Position up to which all commands have been processed. Reading resumes after it. */
   get lastProcessedPosition(): number {
     return Math.min(this.#highestProcessedPosition, this.#postponed.oldestPosition - 1);
-  }
-
-  /** Positions of the commands whose results are not on the log, in log order. */
-  get unprocessedPositions(): readonly number[] {
-    return [...this.#postponed, ...this.#queued].map(({ position }) => position);
   }
 
   get replayedRecords(): number {
@@ -86,7 +82,7 @@ export class Replay {
         !record.processedInBatch &&
         position > this.#highestProcessedPosition
       )
-        this.#queued.push(record);
+        this.#queued.push({ record, attachment });
       if (record.sourceRecordPosition === sourcePosition) continue;
       sourcePosition = record.sourceRecordPosition;
       if (sourcePosition >= 0) this.#forgetProcessed(sourcePosition, attachment);
@@ -108,7 +104,10 @@ export class Replay {
       position: this.#position,
       highestProcessedPosition: this.#highestProcessedPosition,
       postponed: this.#postponed,
-      queued: this.#queued,
+      queued: Array.from(this.#queued, ({ record, attachment }) => ({
+        record,
+        tag: attachment && ATTACHMENT_CODEC.decode(attachment).requests[0],
+      })),
     };
     return new PartitionCore(this.engine, start, settings, at);
   }
@@ -120,9 +119,13 @@ export class Replay {
    */
   #forgetProcessed(position: number, attachment: Uint8Array | undefined): void {
     const overtaken = attachment === undefined ? 0 : ATTACHMENT_CODEC.decode(attachment).overtakenPosition;
-    for (let first = this.#queued.first; first && first.position <= position; first = this.#queued.first) {
+    for (
+      let first = this.#queued.first;
+      first && first.record.position <= position;
+      first = this.#queued.first
+    ) {
       this.#queued.shift();
-      if (overtaken > 0 && isElementCommand(first)) this.#postponed.add(first);
+      if (overtaken > 0 && isElementCommand(first.record)) this.#postponed.add(first.record);
     }
     this.#postponed.remove(position);
     this.#postponed.removeBefore(overtaken > 0 ? overtaken : position);

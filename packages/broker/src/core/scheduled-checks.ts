@@ -29,7 +29,6 @@ import { Period } from './period.js';
 import { ReleasePace } from './release-pace.js';
 import { RestingWork } from './resting-work.js';
 import { SubscriptionRepeater } from './subscription-repeater.js';
-import { TermCommands } from './term-commands.js';
 
 const NO_PAUSE = new Period(0, { nowMs: 0, monotonicMs: 0 });
 
@@ -60,7 +59,6 @@ export class ScheduledChecks {
   readonly #messageExpiry: Period;
   readonly #releasePace: ReleasePace;
   readonly #state: EngineState;
-  readonly #termCommands: TermCommands;
   readonly #repeater: SubscriptionRepeater;
   readonly #batchOperations: BatchOperationScheduler;
   readonly #draining: DrainingCheck;
@@ -75,15 +73,18 @@ export class ScheduledChecks {
     private readonly outlet: CheckOutlet,
     private readonly settings: CheckSettings = DEFAULT_CHECKS,
     at: Moment,
+    jobTimeoutGraceMs = 0,
   ) {
     const { state } = engine;
     this.#state = state;
     this.#resting = new RestingWork(state);
     this.#wasOnHold = state.imports.isOnHold;
-    this.#termCommands = new TermCommands(engine, outlet, at);
     this.#distributionBarrier = outlet.barrier();
     this.#distributions = new Period(DISTRIBUTION_CHECK_MS, at);
-    this.#jobTimeouts = new Period(settings.jobTimeoutPeriodMs, at);
+    this.#jobTimeouts = new Period(settings.jobTimeoutPeriodMs, {
+      nowMs: at.nowMs + jobTimeoutGraceMs,
+      monotonicMs: at.monotonicMs + jobTimeoutGraceMs,
+    });
     this.#messageExpiry = new Period(settings.messageExpiryPeriodMs, at);
     this.#releasePace = new ReleasePace(state.idempotencyKeys.table);
     this.#repeater = new SubscriptionRepeater(state, outlet, at);
@@ -113,7 +114,6 @@ export class ScheduledChecks {
     const restMs = Math.min(
       this.#state.imports.isOnHold ? Infinity : this.#restUntilDue(at),
       isDistributing ? this.#distributions.restMs(at) : Infinity,
-      this.#termCommands.restMs(at),
       this.#repeater.restMs(at),
       this.jobQueues.restMs(at),
     );
@@ -138,7 +138,6 @@ export class ScheduledChecks {
 
   /** Runs the checks whose time has come, which write or send the commands for due work. */
   check(at: Moment): void {
-    this.#termCommands.check(at);
     this.jobQueues.check(at);
     if (this.#state.imports.isOnHold) {
       if (this.#distributions.isOver(at)) this.#repeatDistributions();

@@ -1,21 +1,18 @@
 /**
- * Encodes the records that a leader produces in one processing turn into a log batch. From feature level 5 on, a long value is
- * stored only once, and repetitions refer to it.
+ * Encodes the records that a leader produces in one processing turn into a log batch. A long value is stored only once, and
+ * repetitions refer to it.
  */
 import { scopeOfVariable, type Engine } from '@grevy/engine';
 import { BatchWriter, encodeRecord, JobVariableWriter, type AnyRecord } from '@grevy/protocol';
 import { KEPT_WRITER_BYTES, TURN_BYTES, TURN_WHOLE_BYTES } from '../limits.js';
 
 export class TurnWriter {
-  readonly #engine: Engine;
   readonly #jobVariables: JobVariableWriter;
   /** The writer is reused for all turns, so that its buffer does not have to grow again each time. */
   #batch = new BatchWriter();
-  #writesReferences = false;
   #omittedBefore = 0;
 
   constructor(engine: Engine) {
-    this.#engine = engine;
     this.#jobVariables = new JobVariableWriter((scopeKey, name) =>
       scopeOfVariable(engine.state, scopeKey, name),
     );
@@ -33,17 +30,12 @@ export class TurnWriter {
   }
 
   begin(): void {
-    this.#writesReferences = this.#engine.state.featureLevel.has('ENGINE_OF_8_10');
     this.#omittedBefore = this.#jobVariables.omittedLength;
-    this.#batch.reset(this.#writesReferences);
+    this.#batch.reset(true);
   }
 
   append(record: AnyRecord, attachment: Uint8Array | undefined): void {
-    encodeRecord(
-      this.#batch,
-      this.#writesReferences ? this.#jobVariables.toStored(record) : record,
-      attachment,
-    );
+    encodeRecord(this.#batch, this.#jobVariables.toStored(record), attachment);
   }
 
   /** Returns a copy of the batch's bytes. */

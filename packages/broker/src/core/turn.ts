@@ -4,6 +4,7 @@
  */
 import { invariant, type AnyRecord, type Key } from '@grevy/protocol';
 import {
+  type Attachment,
   ATTACHMENT_CODEC,
   type BatchResult,
   EMPTY_ATTACHMENT,
@@ -19,6 +20,7 @@ import type { Fifo, IncomingCommand, LoggedCommand } from './command-queue.js';
 import type { CommandScheduler } from './command-scheduler.js';
 import { isCountedEvent, type CountEvent } from './counted-events.js';
 import type { Moment } from './moment.js';
+import type { LoggedOutcomes, TaggedRequests } from './tagged-requests.js';
 import type { TurnWriter } from './turn-writer.js';
 
 export interface CommandTiming {
@@ -97,6 +99,7 @@ export class Turn {
   constructor(
     private readonly engine: Engine,
     private readonly exchange: CommandExchange,
+    private readonly tagged: TaggedRequests,
     private readonly start: TurnStart,
     private readonly skipped: ReadonlySet<number>,
     private readonly writer: TurnWriter,
@@ -158,7 +161,13 @@ export class Turn {
   #ban(bans: Fifo<Key>): void {
     for (let key = bans.shift(); key !== undefined; key = bans.shift()) {
       const position = this.start.firstPosition + this.#recordCount;
-      this.#append(this.engine.ban(key, position, this.start.at.nowMs, this.#responses));
+      const responses: EngineResponse[] = [];
+      const record = this.engine.ban(key, position, this.start.at.nowMs, responses);
+      this.#responses.push(...responses);
+      this.#append(
+        record,
+        this.#attached(undefined, this.tagged.outcomesOf({ records: [record], responses })),
+      );
     }
   }
 
@@ -173,7 +182,7 @@ export class Turn {
       if (next === undefined || (defersLarge && logged.queued.length > 0 && hasLargeVariables(next))) return;
       incoming.shift();
       const record = this.#commandRecord(next);
-      this.#append(record, this.exchange.logged(record, next.sequence));
+      this.#append(record, this.exchange.logged(record, next.sequence, next.tag));
       const trace = next.sequence?.chain;
       const chain = trace === undefined ? this.engine.chains.of(record) : this.engine.chains.arrived(trace);
       logged.push({
@@ -196,10 +205,14 @@ export class Turn {
     this.#repeatedBatches += result.repetitions;
     const keepsPlace = !isElementCommand(record);
     const last = result.records.at(-1);
+    const lastAttachment = this.#attached(result.attachment, this.tagged.outcomesOf(result, requestId));
     for (const written of result.records) {
-      const attachment = written === last ? result.attachment : undefined;
+      const attachment = written === last ? lastAttachment : undefined;
       const isMarked = overtakes && written.position === nextPosition;
-      this.#append(written, isMarked ? withOvertaken(attachment, oldestPosition) : attachment);
+      this.#append(
+        written,
+        isMarked ? withFields(attachment, { overtakenPosition: oldestPosition }) : attachment,
+      );
       if (isCountedEvent(written)) this.start.count(written);
       if (written.recordType === 'COMMAND' && !written.processedInBatch) {
         logged.push({ record: written, chain: result.chain, keepsPlace, requestId: undefined, loggedMs });
@@ -215,6 +228,13 @@ export class Turn {
     return result;
   }
 
+  /** Applies the outcomes of requests to the state, and adds them to the attachment that the engine has made and applied. */
+  #attached(bytes: Uint8Array | undefined, outcomes: LoggedOutcomes | undefined): Uint8Array | undefined {
+    if (outcomes === undefined) return bytes;
+    const own = this.engine.attach({ ...EMPTY_ATTACHMENT, ...outcomes });
+    return bytes === undefined ? own : withFields(bytes, outcomes);
+  }
+
   /** The time since the command was logged. The wall clock is used only for a command from before a restart. */
   #waitedMs({ record, loggedMs }: LoggedCommand): number {
     const { nowMs, monotonicMs } = this.start.at;
@@ -225,6 +245,7 @@ export class Turn {
   #skip({ record, requestId }: LoggedCommand): void {
     this.start.batchWritten(record, []);
     this.#skippedCommands.push(record);
+    this.tagged.outcomesOf({ records: [], responses: [] }, requestId);
     if (requestId !== undefined) this.#processedRequests.push(requestId);
   }
 
@@ -284,9 +305,9 @@ export function joinTurns(earlier: TurnResult, later: TurnResult): TurnResult {
   };
 }
 
-function withOvertaken(bytes: Uint8Array | undefined, overtakenPosition: number): Uint8Array {
+function withFields(bytes: Uint8Array | undefined, fields: Partial<Attachment>): Uint8Array {
   const attachment = bytes === undefined ? EMPTY_ATTACHMENT : ATTACHMENT_CODEC.decode(bytes);
-  return ATTACHMENT_CODEC.encode({ ...attachment, overtakenPosition });
+  return ATTACHMENT_CODEC.encode({ ...attachment, ...fields });
 }
 
 function hasLargeVariables({ command: { value } }: IncomingCommand): boolean {

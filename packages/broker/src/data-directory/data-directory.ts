@@ -16,6 +16,7 @@
 import { constants, open, readdir, readFile, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createDirectory, whenMissing } from '@grevy/log';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { writeFileAtomically } from './atomic-file.js';
 import { ConfigurationFile } from './configuration-file.js';
 import { DataDirectoryError } from './data-directory-error.js';
@@ -207,17 +208,13 @@ interface Format {
 }
 
 function formatOf(text: string): Format | undefined {
-  try {
-    const content: unknown = JSON.parse(text);
-    if (typeof content !== 'object' || content === null) return undefined;
-    const version = 'version' in content ? positiveInteger(content.version) : undefined;
-    if (version === undefined) return undefined;
-    if (!('partitionsCount' in content)) return { version };
-    const partitionCount = positiveInteger(content.partitionsCount);
-    return partitionCount === undefined ? undefined : { version, partitionCount };
-  } catch {
-    return undefined;
-  }
+  const content = tryParseJson(text);
+  if (typeof content !== 'object' || content === null) return undefined;
+  const version = 'version' in content ? positiveInteger(content.version) : undefined;
+  if (version === undefined) return undefined;
+  if (!('partitionsCount' in content)) return { version };
+  const partitionCount = positiveInteger(content.partitionsCount);
+  return partitionCount === undefined ? undefined : { version, partitionCount };
 }
 
 function positiveInteger(value: unknown): number | undefined {

@@ -2,7 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { Housekeeping, type Pace, sleep, staggerMs } from '@grevy/runtime';
-import { Gauge, type Registry } from 'prom-client';
+import { Gauge, type Registry } from '@prometheus-io/client';
 import type { BrokerLogger } from '../broker-logger.js';
 import { FIRST_SCRUB_MS, SCRUB_PERIOD_MS, SCRUB_RETRY_MS } from '../limits.js';
 
@@ -99,7 +99,7 @@ export class Scrubber {
   #gauge(name: string, help: string, read: (scrub: Scrub) => boolean | number): void {
     const { partitionId, registry } = this.options;
     const labels = partitionId === undefined ? {} : { partition: String(partitionId) };
-    const gauge: Gauge = new Gauge({
+    const gauge: Gauge<string> = new Gauge({
       name,
       help,
       labelNames: ['store', 'partition'],

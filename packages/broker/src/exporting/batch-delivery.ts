@@ -15,7 +15,7 @@ import type {
 import { invariant, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { JSON_LENGTH_OF_EXPORT_BATCH, RECORDS_PER_EXPORT_BATCH } from '../limits.js';
-import type { Delivery } from './delivery.js';
+import { TargetBehind, type Delivery } from './delivery.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import { type RetryingExport, RecordsRefused } from './retrying-export.js';
 
@@ -40,7 +40,6 @@ export interface BatchDeliveryOptions {
 }
 
 export class BatchDelivery implements Delivery {
-  readonly mayMove = true;
   readonly #options: BatchDeliveryOptions;
   #gathered: ExportedRecord[] = [];
   #jsonLength = 0;
@@ -136,11 +135,17 @@ export class BatchDelivery implements Delivery {
     const [first, ...others] = records;
     if (first === undefined) return;
     this.#isFlushing = true;
-    const outcome = await this.#options.retryingExport.untilTaken(
-      [first, ...others],
-      this.#export(records),
-      () => this.#export(records),
-    );
+    const attempt = () =>
+      this.#export(records).catch((error: unknown) => {
+        const position = this.#options.checks.resumePosition(error, first.position);
+        throw position === undefined ? error : new TargetBehind(position, messageOf(error));
+      });
+    const outcome = await this.#options.retryingExport
+      .untilTaken([first, ...others], attempt(), attempt)
+      .catch((error: unknown) => {
+        if (error instanceof TargetBehind) this.#clear();
+        throw error;
+      });
     this.#isFlushing = false;
     if (outcome !== 'stopped') this.#taken();
   }
@@ -154,7 +159,8 @@ export class BatchDelivery implements Delivery {
       signal,
       isRetry,
     };
-    const { metadata, refused = [] } = checks.batchResult(await exporter.exportBatch(batch), records);
+    const result = checks.batchResult(await exporter.exportBatch(batch), records);
+    const { metadata, refused = [], isFinal = false } = result;
     this.#metadata = metadata;
     if (refused.length === 0) return;
     const reasons = new Map(refused.map(({ position, reason }) => [position, reason]));
@@ -163,16 +169,21 @@ export class BatchDelivery implements Delivery {
         const reason = reasons.get(record.position);
         return reason === undefined ? [] : [{ record, reason }];
       }),
+      isFinal,
     );
   }
 
   #taken(): void {
     const last = this.#gathered.at(-1);
     if (last !== undefined) this.#options.progress.delivered(last.position, this.#metadata);
+    this.#clear();
+  }
+
+  #clear(): void {
     this.#gathered = [];
     this.#jsonLength = 0;
     this.#due?.cancel();
     this.#due = undefined;
-    this.#isDue = this.#hasWaited = false;
+    this.#isDue = this.#hasWaited = this.#isFlushing = false;
   }
 }

@@ -2,12 +2,17 @@
 import type { ExportedPosition, ExportedRecord } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 
+/** Signals that the target has lost records which it had confirmed, so that exporting has to resume after `position`. */
+export class TargetBehind extends Error {
+  constructor(
+    readonly position: number,
+    reason: string,
+  ) {
+    super(`${reason}. Exporting resumes after position ${position}`);
+  }
+}
+
 export interface Delivery {
-  /**
-   * Whether `open` may move the exporter to a position other than the stored one. If so, it is no error if the log no longer
-   * contains the stored position.
-   */
-  readonly mayMove: boolean;
   /**
    * Opens the exporter.
    * @returns the position after which exporting begins, if that differs from the stored position

@@ -40,7 +40,7 @@ class ExporterAlarm {
     private readonly logger: BrokerLogger,
   ) {}
 
-  report({ blocked, failure, isGivenUp = false, lagShare = 0 }: ExporterStatus): void {
+  report({ blocked, failure, gapAfter, isGivenUp = false, lagShare = 0 }: ExporterStatus): void {
     const { fields, logger } = this;
     if (blocked === undefined) {
       if (this.#isBlocked) logger.info(fields, 'The exporter is no longer blocked');
@@ -53,7 +53,8 @@ class ExporterAlarm {
           'Other exporters continue. The log grows, because it keeps the records that are not exported',
       );
     }
-    if (failure !== undefined && !this.#hasFailed) {
+    // An exporter that stops at a gap logs that itself, and needs no restart.
+    if (failure !== undefined && gapAfter === undefined && !this.#hasFailed) {
       this.#hasFailed = true;
       logger.error(
         { ...fields, failure },

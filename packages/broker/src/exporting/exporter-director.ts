@@ -22,17 +22,17 @@ import {
 } from './exporting-host.js';
 import type { ExportingSettings } from './exporting-settings.js';
 import { DEFAULT_EXPORTING_TIMING, type ExportingTiming } from './exporting-timing.js';
-import { judgeLag, lagLevel, type LagVerdict, type LogExtent } from './lag-policy.js';
+import { isOverdue, judgeLag, lagLevel, type LagVerdict, type LogExtent } from './lag-policy.js';
 import {
   exporterProblem,
+  isConsent,
   lowestStoredPosition,
   type ExporterStatus,
   type ExportingOperation,
   type ExportingStatus,
-  type RefusedRecordsOperation,
+  type ExporterOperation,
 } from '@grevy/management';
 import { PHASE_AFTER, readPauseFile, writePauseFile, type PausablePhase } from './pause-file.js';
-import { forgetPositions } from './position-keeper.js';
 import { positionStoreIn } from './position-store.js';
 
 export interface ExporterDirectorOptions {
@@ -76,6 +76,8 @@ export class ExporterDirector {
   #lagShares: LagVerdict['shares'] = new Map();
   /** Whether the exporters have reported their status. Until then, their positions are unknown. */
   #hasReported = false;
+  #isDiskFull = false;
+  #hasDied = false;
 
   private constructor(
     options: ExporterDirectorOptions,
@@ -98,11 +100,8 @@ export class ExporterDirector {
     const phase = partitionDirectory === undefined ? 'EXPORTING' : await readPauseFile(partitionDirectory);
     const director = new ExporterDirector(options, partitionDirectory, initialStatus(exporters, phase));
     if (exporters.length === 0) {
-      // No exporter is configured, so the stored positions are deleted, but only for a local log. In a cluster, they may belong
-      // to exporters that so far are configured only on other brokers.
-      if (log.kind === 'directory')
-        await forgetPositions(positionStoreIn(log.partitionDirectory), logTo(options.logger));
-      return director;
+      const store = log.kind === 'directory' ? positionStoreIn(log.partitionDirectory) : log.positions;
+      if ((await store.load()).size === 0) return director;
     }
     const start: ExportingStart = {
       partitionId,
@@ -120,12 +119,15 @@ export class ExporterDirector {
       log: logTo(options.logger),
     };
     const onDeath = (failure: string) => {
+      director.#hasDied = true;
       director.#publish({ ...director.#status, failure });
     };
     director.#host =
       log.kind === 'directory'
         ? await threadFor(options).open({ start, directories: log }, observer, onDeath)
         : await startBesideLog(start, log, options.runtime ?? SYSTEM_RUNTIME, observer);
+    // The first status may have arrived before the host, and an idle partition gives no other occasion to act on it.
+    director.#watchLag();
     return director;
   }
 
@@ -142,8 +144,10 @@ export class ExporterDirector {
    * exporters.
    */
   lowestPosition(): number {
+    if (this.#host !== undefined && !this.#hasReported) return -1;
+    const { exporters, missing = [] } = this.#status;
     return lowestStoredPosition(
-      this.#status.exporters.map((exporter) =>
+      [...exporters, ...missing].map((exporter) =>
         exporter.basePosition === undefined
           ? exporter
           : { ...exporter, storedPosition: exporter.basePosition - 1 },
@@ -194,11 +198,18 @@ export class ExporterDirector {
     return this.#changePhase(PHASE_AFTER[kind]);
   }
 
-  /** Retries or forgets the records that an exporter's target has refused. See `PartitionExporting.resolveRefused`. */
-  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
-    if (this.#host === undefined || this.#status.failure !== undefined)
-      throw new Error('The exporter has stopped.');
-    await this.#host.resolveRefused(operation);
+  /** A full disk ends the wait for missing exporters, because the records that are kept for them must not cause an outage. */
+  setDiskFull(isFull: boolean): void {
+    this.#isDiskFull = isFull;
+    this.#watchLag();
+  }
+
+  /** See `PartitionExporting.operateExporter`. */
+  async operateExporter(operation: ExporterOperation): Promise<void> {
+    // Exporting counts as failed when all exporters have stopped, but those that wait at a gap can continue.
+    const hasFailed = isConsent(operation) ? this.#hasDied : this.#status.failure !== undefined;
+    if (this.#host !== undefined && !hasFailed) await this.#host.operateExporter(operation);
+    else if (!isConsent(operation)) throw new Error('The exporter has stopped.');
   }
 
   /** The exporters' own metrics, in the format of the metrics library. */
@@ -216,10 +227,10 @@ export class ExporterDirector {
   async #changePhase(phase: PausablePhase): Promise<void> {
     if (this.#partitionDirectory !== undefined) await writePauseFile(this.#partitionDirectory, phase);
     const host = this.#host;
-    if (host === undefined || this.#status.failure !== undefined) return;
+    if (host === undefined || this.#hasDied) return;
     await new Promise<void>((resolve) => {
       const stop = this.onStatusChange((status) => {
-        if (status.phase !== phase && status.phase !== 'CLOSED' && status.failure === undefined) return;
+        if (status.phase !== phase && status.phase !== 'CLOSED' && !this.#hasDied) return;
         stop();
         resolve();
       });
@@ -228,12 +239,21 @@ export class ExporterDirector {
   }
 
   #watchLag(): void {
-    const { exporters, extent = () => WHOLE_LOG } = this.#options;
+    const { exporters, settings, extent = () => WHOLE_LOG } = this.#options;
     if (!this.#hasReported) return;
+    const log = {
+      ...extent(),
+      committedPosition: this.#committedPosition,
+      unskippedSince: this.#unskippedSince,
+    };
+    for (const missing of this.#status.missing ?? []) {
+      const isDue = this.#isDiskFull || isOverdue(missing, log, settings?.maxLagOfMissing);
+      if (isDue && missing.isReleased !== true) this.#host?.giveUp(missing.id);
+    }
     const { stopsCommands, givenUp, shares } = judgeLag(
       exporters,
       this.#status.exporters,
-      { ...extent(), committedPosition: this.#committedPosition, unskippedSince: this.#unskippedSince },
+      log,
       this.#stopsCommands,
     );
     const isWarning = [...shares].some(

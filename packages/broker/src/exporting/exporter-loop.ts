@@ -15,18 +15,20 @@ import {
   type RecordView,
 } from '@grevy/exporter-api';
 import { LogError } from '@grevy/log';
-import type { BlockedExport, ExporterStatus } from '@grevy/management';
+import { exporterGapText, type BlockedExport, type ExporterStatus } from '@grevy/management';
 import type { AnyRecord, Runtime, RecordFormat } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { RECORDS_PER_EXPORTING_TURN, SPARSE_SHARE } from '../limits.js';
-import type { Delivery } from './delivery.js';
+import { TargetBehind, type Delivery } from './delivery.js';
+import { ExporterCursor } from './exporter-cursor.js';
 import type { ExporterProgress } from './exporter-progress.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { FeedBatch } from './feed-batch.js';
+import { isServerExporterId } from './missing-exporters.js';
 import type { PausablePhase } from './pause-file.js';
 import { oldestBaseOf, type StoredPosition } from './position-store.js';
-import type { FeedReader, RecordFeed } from './record-feed.js';
+import type { RecordFeed } from './record-feed.js';
 import { RecordSelection, type SelectableRecord } from './record-selection.js';
 import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
@@ -58,6 +60,8 @@ export interface ExporterLoopOptions {
   readonly delivery: Delivery;
   readonly checks: ExporterChecks;
   readonly isCustom: boolean;
+  readonly isNamedByUser: boolean;
+  readonly isProjection: boolean;
   /** Whether the start fails if the exporter cannot be opened. If false, opening is retried. */
   readonly mustOpenAtStart: boolean;
   readonly progress: ExporterProgress;
@@ -94,7 +98,7 @@ export class ExporterLoop {
    */
   readonly #jobs: WholeJobs | undefined;
   #opening: Promise<ExportedPosition | undefined> | undefined;
-  #reader: FeedReader | undefined;
+  readonly #cursor: ExporterCursor;
   #running: Promise<void> = Promise.resolve();
   #blocked: BlockedExport | undefined;
   /** The blockage that the exporter has reported through its controller. */
@@ -114,6 +118,17 @@ export class ExporterLoop {
     this.#selection = new RecordSelection([options.filter], options.context.skippedPositions);
     const { context, delivery, view, filter, logger } = options;
     const { feed, committedPosition, isLogInMemory } = context;
+    this.#cursor = new ExporterCursor({
+      ...options,
+      partitionId: context.partitionId,
+      feed,
+      form: delivery.project === undefined ? view.recordFormat : 'logged',
+      stopped: options.stop.signal,
+      onChange: () => {
+        this.#rejectRetriesIfStuck();
+        context.onChange();
+      },
+    });
     const rebuild = { openSource: feed.open.bind(feed), committedPosition, logger, isLogInMemory };
     if (!view.readsWholeLog && filter.acceptType('EVENT') && filter.acceptValue('VARIABLE')) {
       this.#lists = new WholeLists(rebuild);
@@ -152,6 +167,7 @@ export class ExporterLoop {
       ...(unresolvedRecords > 0 && { unresolvedRecords }),
       ...(recordFormat !== undefined && { recordFormat }),
       ...(this.isCustom && { isChecked: true }),
+      ...(this.#options.isNamedByUser && isServerExporterId(this.id) && { isNamedByUser: true }),
     };
   }
 
@@ -160,30 +176,35 @@ export class ExporterLoop {
   }
 
   status(): ExporterStatus {
-    const { progress } = this;
+    const { id, progress } = this;
+    const { gapAfter } = this.#cursor;
+    const { partitionId } = this.#options.context;
     return {
-      id: this.id,
+      id,
       exportedPosition: progress.exportedPosition,
       acknowledgedPosition: progress.effective.position,
       storedPosition: progress.stored.position,
-      basePosition: oldestBaseOf(progress.stored),
+      // An exporter that waits at a gap needs all that is left of the log, even if its stored position is ahead of its target.
+      basePosition: gapAfter === undefined ? oldestBaseOf(progress.stored) : gapAfter + 1,
       blocked: this.#blocked ?? this.#reported,
       refusedRecords: this.#refusedRecords,
       unresolvedRecords: progress.unresolvedRecords,
-      failure: this.#failure,
+      failure: gapAfter === undefined ? this.#failure : exporterGapText(id, gapAfter, partitionId),
+      gapAfter,
       // Take the flag from the stored progress and not from memory. The flag lets the log be compacted past the exporter's
       // position. That is safe only once the exporter's disabled state has been stored durably.
       isGivenUp: progress.stored.isGivenUp === true,
+      isReleased: progress.stored.isReleased === true,
     };
   }
 
   /**
-   * Opens the reader, and also the exporter if `mustOpenAtStart` is set. An exporter that hangs delays the start only briefly.
-   * @throws {Error} when it cannot be opened, or the log does not hold what is to be exported
+   * Opens the exporter if `mustOpenAtStart` is set. An exporter that hangs delays the start only briefly.
+   * @throws {Error} when it cannot be opened, or the log lacks records that the read model needs
    */
   async open(): Promise<void> {
-    const { context, delivery, mustOpenAtStart, stop } = this.#options;
-    if (!delivery.mayMove) this.#reader = await this.#openReader();
+    const { context, isProjection, mustOpenAtStart, stop } = this.#options;
+    if (isProjection) await this.#cursor.seek(this.progress.exportedPosition);
     if (!mustOpenAtStart) return;
     this.#opening = this.#asExporter(() => this.#open());
     // This only prevents an unhandled rejection. If opening fails after the timeout below, the export loop handles the error when
@@ -223,6 +244,11 @@ export class ExporterLoop {
     });
   }
 
+  /** Lets an exporter that has stopped at a gap continue with the oldest record of the log. */
+  acceptGap(): void {
+    this.#cursor.acceptGap();
+  }
+
   countRefused(count: number): void {
     this.#refusedRecords += count;
     this.progress.countUnresolved(count);
@@ -247,7 +273,7 @@ export class ExporterLoop {
   async close(): Promise<void> {
     this.#end();
     await this.#running;
-    await this.#reader?.close();
+    await this.#cursor.close();
     await this.#asExporter(() => this.#options.delivery.close());
   }
 
@@ -274,36 +300,9 @@ export class ExporterLoop {
 
   #obstacleToRetries(): string | undefined {
     const { stop, context } = this.#options;
-    if (stop.signal.aborted) return 'The exporter has stopped.';
+    if (stop.signal.aborted || this.#cursor.gapAfter !== undefined) return 'The exporter has stopped.';
     if (context.phase() !== 'EXPORTING') return 'Exporting is paused; resume it first.';
     return this.#blocked && `The exporter is blocked: ${this.#blocked.message}`;
-  }
-
-  /**
-   * Opens a reader at the first record that the exporter still needs.
-   * @param target the position that the exporter has found in its target, if that differs from the stored position
-   */
-  async #openReader(target?: ExportedPosition): Promise<FeedReader> {
-    const { context, delivery, logger, view } = this.#options;
-    const form = delivery.project === undefined ? view.recordFormat : 'logged';
-    const { isGivenUp } = this.progress.effective;
-    const { position } = target ?? this.progress.effective;
-    if (position <= 0) return context.feed.reader('start', form);
-    try {
-      return await context.feed.reader(position + 1, form);
-    } catch (error) {
-      if (!(error instanceof LogError) || error.code !== 'TRIMMED') throw error;
-      if (isGivenUp === true) {
-        logger.error(
-          `The exporter was disabled at position ${position} because of its lag. It resumes with the oldest record in the log; the records in between are missing in its target`,
-        );
-        return context.feed.reader('start', form);
-      }
-      const message = delivery.mayMove
-        ? `Exporter '${this.id}' is at position ${position}, but the log no longer has the next records. If open() returns the position -1, exporting continues with the oldest record of the log.`
-        : `Expected to find event with the snapshot position ${position} in log stream, but nothing was found. Failed to recover 'Exporter-${context.partitionId}'.`;
-      throw new Error(message, { cause: error });
-    }
   }
 
   async #open(): Promise<ExportedPosition | undefined> {
@@ -319,21 +318,28 @@ export class ExporterLoop {
     try {
       const target = await (this.#opening ?? this.#openUntilItWorks());
       if (this.#options.stop.signal.aborted) return;
-      // The exporter may have read a position from its target system. Open the log at that position before storing it. If the log
-      // has been compacted beyond it, opening fails and the stored position stays unchanged.
-      this.#reader ??= await this.#openReader(target);
-      if (target !== undefined) {
-        this.#lists?.moved(this.progress.effective.position, target.position);
-        this.#jobs?.moved(target.position);
-        this.progress.moveTo(target.position, target.metadata);
-      }
-      await this.#exportUntilStopped();
+      if (target !== undefined) await this.#moveTo(target);
+      else if (!this.#options.isProjection) await this.#cursor.seek(this.progress.exportedPosition);
+      while (!this.#options.stop.signal.aborted)
+        await this.#exportUntilStopped().catch((error: unknown) => {
+          if (!(error instanceof TargetBehind)) throw error;
+          return this.#moveTo({ position: error.position, metadata: this.progress.acknowledged.metadata });
+        });
     } catch (error) {
       // The exporter has not failed if the log was closed. This happens when a replica shuts down without a quorum: it closes its
       // log first and its exporters afterwards. Exporting resumes at the next start.
       if (error instanceof LogError && error.code === 'CLOSED') this.#end();
       else this.fail(error);
     }
+  }
+
+  /** Continues after the position that the exporter has found in its target. The stored position is kept while there is a gap. */
+  async #moveTo({ position, metadata }: ExportedPosition): Promise<void> {
+    await this.#cursor.seek(position);
+    if (this.#options.stop.signal.aborted) return;
+    this.#lists?.moved(this.progress.effective.position, position);
+    this.#jobs?.moved(position);
+    this.progress.moveTo(position, metadata);
   }
 
   async #openUntilItWorks(): Promise<ExportedPosition | undefined> {
@@ -367,7 +373,7 @@ export class ExporterLoop {
     while (!stop.signal.aborted) {
       const retry = this.#retries.shift();
       if (retry !== undefined) await delivery.retry(retry.records).then(retry.resolve, retry.reject);
-      const batch = phase() === 'PAUSED' ? undefined : await this.#reader?.next(committedPosition());
+      const batch = phase() === 'PAUSED' ? undefined : await this.#cursor.next(committedPosition());
       if (batch !== undefined) {
         if (!this.#project(batch)) await this.#exportAll(batch);
         else if (this.#endsTurn(batch.logged().length)) await this.#nextTurn();
@@ -375,7 +381,7 @@ export class ExporterLoop {
       }
       const settling = delivery.settle();
       if (settling !== undefined) await settling;
-      else if (this.#retries.length === 0) {
+      else if (this.#retries.length === 0 && !stop.signal.aborted) {
         onChange();
         await wakeUp.sleep();
       }

@@ -1,6 +1,6 @@
 /** The registry for the metrics that a partition's exporters record themselves. */
 import type { ExporterMetrics } from '@grevy/exporter-api';
-import { Counter, Gauge, Histogram, Registry, type Metric } from 'prom-client';
+import { Counter, Gauge, Histogram, Registry, type Metric } from '@prometheus-io/client';
 
 /** Upper bounds in seconds (spec 04 §A10). */
 const DURATION_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
@@ -14,7 +14,11 @@ export class ExporterMetricsRegistry implements ExporterMetrics {
   }
 
   counter(name: string, help: string): { increment(by?: number): void } {
-    const counter = this.#metric(name, Counter, (common) => new Counter({ name, help, ...common }));
+    const counter = this.#metric<Counter<string>>(
+      name,
+      Counter,
+      (common) => new Counter({ name, help, ...common }),
+    );
     counter.inc({ partition: this.#partition }, 0);
     return {
       increment: (by = 1) => {
@@ -24,7 +28,7 @@ export class ExporterMetricsRegistry implements ExporterMetrics {
   }
 
   gauge(name: string, help: string): { set(value: number): void } {
-    const gauge = this.#metric(name, Gauge, (common) => new Gauge({ name, help, ...common }));
+    const gauge = this.#metric<Gauge<string>>(name, Gauge, (common) => new Gauge({ name, help, ...common }));
     return {
       set: (value) => {
         gauge.set({ partition: this.#partition }, value);
@@ -33,7 +37,7 @@ export class ExporterMetricsRegistry implements ExporterMetrics {
   }
 
   histogram(name: string, help: string, buckets = DURATION_BUCKETS): { observe(value: number): void } {
-    const histogram = this.#metric(
+    const histogram = this.#metric<Histogram<string>>(
       name,
       Histogram,
       (common) => new Histogram({ name, help, buckets: [...buckets], ...common }),
@@ -51,7 +55,7 @@ export class ExporterMetricsRegistry implements ExporterMetrics {
     return this.#registry.getMetricsAsJSON();
   }
 
-  #metric<M extends Metric>(
+  #metric<M extends Metric<string>>(
     name: string,
     kind: abstract new (...args: never[]) => M,
     create: (common: { labelNames: string[]; registers: Registry[] }) => M,

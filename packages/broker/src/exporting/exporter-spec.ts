@@ -38,6 +38,8 @@ export interface ExporterSpec {
    * fails.
    */
   readonly isCustom?: boolean;
+  /** Whether a user has named the exporter. Its position is then kept while it is missing, whatever its ID is. */
+  readonly isNamedByUser?: boolean;
   /**
    * Whether the exporter is the projection that writes the read model. Users cannot configure this, because such an exporter also
    * receives the internal fields of records.

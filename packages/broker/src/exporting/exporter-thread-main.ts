@@ -56,8 +56,8 @@ class ExportingOfPartition {
       case 'giveUp':
         this.#exporting?.giveUp(message.exporterId);
         break;
-      case 'resolveRefused':
-        void this.#resolveRefused(message);
+      case 'operateExporter':
+        void this.#operateExporter(message);
         break;
       case 'close':
         void this.#close();
@@ -65,9 +65,12 @@ class ExportingOfPartition {
     }
   }
 
-  async #resolveRefused({ id, operation }: Extract<ToExporting, { kind: 'resolveRefused' }>): Promise<void> {
+  async #operateExporter({
+    id,
+    operation,
+  }: Extract<ToExporting, { kind: 'operateExporter' }>): Promise<void> {
     try {
-      await this.#exporting?.resolveRefused(operation);
+      await this.#exporting?.operateExporter(operation);
       this.send({ kind: 'retried', id, failure: undefined });
     } catch (error) {
       this.send({ kind: 'retried', id, failure: messageOf(error) });

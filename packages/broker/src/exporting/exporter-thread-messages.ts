@@ -1,7 +1,7 @@
 /** The messages between partitions and their exporting thread. */
 import type { ExporterLogLine } from './exporter-logger.js';
 import type { ExportingDirectories, ExportingStart } from './exporting-host.js';
-import type { ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
+import type { ExportingStatus, ExporterOperation } from '@grevy/management';
 import type { PausablePhase } from './pause-file.js';
 
 /** The data with which the thread starts the exporters of a partition. */
@@ -14,7 +14,7 @@ export type ToExporting =
   | { readonly kind: 'committed'; readonly position: number }
   | { readonly kind: 'phase'; readonly phase: PausablePhase }
   | { readonly kind: 'giveUp'; readonly exporterId: string }
-  | { readonly kind: 'resolveRefused'; readonly id: number; readonly operation: RefusedRecordsOperation }
+  | { readonly kind: 'operateExporter'; readonly id: number; readonly operation: ExporterOperation }
   | { readonly kind: 'close' };
 
 export type FromExporting =

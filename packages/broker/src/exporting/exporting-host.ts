@@ -1,5 +1,5 @@
 /** Where the export loop of a partition runs: beside the partition, or in an exporting thread. */
-import type { RefusedRecordsOperation } from '@grevy/management';
+import type { ExporterOperation } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { partitionRoot } from '../data-directory/data-directory.js';
@@ -20,8 +20,8 @@ export interface ExportingHost {
   setPhase(phase: PausablePhase): void;
   /** Stops an exporter, so that the log can be compacted without waiting for it. */
   giveUp(exporterId: string): void;
-  /** See `PartitionExporting.resolveRefused`. */
-  resolveRefused(operation: RefusedRecordsOperation): Promise<void>;
+  /** See `PartitionExporting.operateExporter`. */
+  operateExporter(operation: ExporterOperation): Promise<void>;
   /** The metrics of the exporters. If they run on another thread, the values are slightly out of date. */
   metrics(): Promise<readonly object[]>;
   close(): Promise<void>;
@@ -98,7 +98,7 @@ export async function startBesideLog(
     giveUp: (exporterId) => {
       exporting.giveUp(exporterId);
     },
-    resolveRefused: (operation) => exporting.resolveRefused(operation),
+    operateExporter: (operation) => exporting.operateExporter(operation),
     metrics: () => metrics.snapshot(),
     close: () => exporting.close(),
   };

@@ -4,10 +4,10 @@ import type { OpenRecordSource } from './record-source.js';
 
 /**
  * Returns a record source that follows an open log.
- * @param passedPosition the position up to which records may be skipped if compaction has removed them. By default any records
- * may be skipped. That is safe on a leader, which compacts only records that have been exported.
+ * @param passedPosition the position up to which records may be skipped if compaction has removed them, because the reader has
+ * got their effects from another source
  */
-export function followedRecords(log: PartitionLog, passedPosition = Infinity): OpenRecordSource {
+export function followedRecords(log: PartitionLog, passedPosition = 0): OpenRecordSource {
   return async (from) => {
     const end = new AbortController();
     const follow = (start: LogCursor) => log.follow(start, end.signal)[Symbol.asyncIterator]();

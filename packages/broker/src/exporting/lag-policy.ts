@@ -1,5 +1,5 @@
 /** Measures how far each exporter lags, and applies the exporter's lag policy. */
-import { lowestStoredPosition, type ExporterStatus } from '@grevy/management';
+import { lowestStoredPosition, type ExporterStatus, type MissingExporter } from '@grevy/management';
 import { MIN_SKIPPED_POSITIONS } from '@grevy/protocol';
 import { DEFAULT_LAG_POLICY, type LagPolicy } from './lag-settings.js';
 
@@ -55,7 +55,7 @@ export interface LogExtent {
 }
 
 /** Returns the number of records that the log keeps because the exporter has not durably acknowledged them. */
-export function keptRecords(exporter: ExporterStatus, log: LogExtent): number {
+export function keptRecords(exporter: MissingExporter, log: LogExtent): number {
   const exported = Math.max(lowestStoredPosition([exporter]), log.firstPosition - 1);
   const hasSkipAhead = log.committedPosition - exported > MIN_SKIPPED_POSITIONS;
   const from = hasSkipAhead ? Math.max(exported, log.unskippedSince ?? 0) : exported;
@@ -86,6 +86,16 @@ export function judgeLag(
     else if (share >= 1) givenUp.push(status.id);
   }
   return { stopsCommands, givenUp, shares };
+}
+
+/** Whether the log should stop keeping records for a missing exporter, because it has too many or has already lost some. */
+export function isOverdue(
+  missing: MissingExporter,
+  log: LogExtent,
+  maxLag = DEFAULT_LAG_POLICY.maxRecords,
+): boolean {
+  const hasGap = missing.storedPosition > 0 && missing.storedPosition + 1 < log.firstPosition;
+  return hasGap || keptRecords(missing, log) >= maxLag;
 }
 
 /** Returns the rejection message for commands while an exporter lags too far behind and its lag policy is `stop-commands`. */

@@ -90,9 +90,9 @@ export async function configureExporter(
 
 function instance(id: string, factory: NewableFunction | CallableFunction): unknown {
   try {
-    // The module may export a class, which needs `new`, or a factory function. A class is recognized by an export method on its
-    // prototype.
-    return isObject(factory.prototype) && has(factory.prototype, ['export', 'exportBatch'], 'some')
+    // The module may export a class or a factory function. `new` suits every function that has a prototype, because it results in
+    // the object that a factory returns.
+    return isObject(factory.prototype)
       ? Reflect.construct(factory, [])
       : Reflect.apply(factory, undefined, []);
   } catch (cause) {
@@ -101,15 +101,15 @@ function instance(id: string, factory: NewableFunction | CallableFunction): unkn
 }
 
 function isExporter(value: unknown): value is Exporter {
-  return isObject(value) && has(value, ['configure', 'open', 'export', 'close'], 'every');
+  return isObject(value) && has(value, ['configure', 'open', 'export', 'close']);
 }
 
 function isBatchExporter(value: unknown): value is BatchExporter {
-  return isObject(value) && has(value, ['configure', 'exportBatch'], 'every');
+  return isObject(value) && has(value, ['configure', 'exportBatch']);
 }
 
-function has(value: object, callbacks: readonly string[], which: 'some' | 'every'): boolean {
-  return callbacks[which]((callback) => typeof Reflect.get(value, callback) === 'function');
+function has(value: object, callbacks: readonly string[]): boolean {
+  return callbacks.every((callback) => typeof Reflect.get(value, callback) === 'function');
 }
 
 function isObject(value: unknown): value is object {

@@ -8,7 +8,7 @@
  */
 import type { BatchLimits, ExporterLogger, RecordFilter } from '@grevy/exporter-api';
 import { ACCEPT_ALL, ExporterChecks } from '@grevy/exporter-api';
-import type { ExporterPhase, ExportingStatus, RefusedRecordsOperation } from '@grevy/management';
+import type { ExporterPhase, ExportingStatus, ExporterOperation } from '@grevy/management';
 import type { RecordFormat, Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
 import { BatchDelivery, DEFAULT_BATCH_LIMITS } from './batch-delivery.js';
@@ -51,6 +51,7 @@ export interface PartitionExportingOptions {
       | 'refusal'
       | 'refusedRecordsDirectory'
       | 'isCustom'
+      | 'isNamedByUser'
       | 'isProjection'
       | 'unsyncedFile'
     >;
@@ -118,6 +119,7 @@ export class PartitionExporting {
       ),
       runtime,
       log: options.observer.log,
+      forgetsMissing: settings.forgetsMissing,
       onAttempt: () => {
         this.#publish();
       },
@@ -155,15 +157,18 @@ export class PartitionExporting {
   /** Stops an exporter, and lets the log be compacted without regard to it. */
   giveUp(exporterId: string): void {
     this.#loops.find(({ id }) => id === exporterId)?.giveUp();
+    this.#positions.release(exporterId);
   }
 
   /**
-   * Retries or forgets refused records. When a retry resolves, each record is in the target or refused again.
+   * Applies an operator's decision about one exporter. When a retry resolves, each record is in the target or refused again.
    * @throws {Error} when the exporter is not exporting, or its target fails
    */
-  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
+  async operateExporter(operation: ExporterOperation): Promise<void> {
     const { exporterId } = operation;
     const loop = this.#loops.find(({ id }) => id === exporterId);
+    if (operation.kind === 'remove-exporter') return this.#positions.remove(exporterId);
+    if (operation.kind === 'accept-exporter-gap') return loop?.acceptGap();
     if (loop === undefined) throw new Error(`The leader of the partition has no exporter '${exporterId}'.`);
     const isRetry = operation.kind === 'retry-refused-records';
     if (isRetry) await loop.retry(operation.lines.map(recordOfRefusedLine));
@@ -180,6 +185,7 @@ export class PartitionExporting {
     return {
       phase,
       exporters,
+      missing: this.#positions.missing,
       exported: this.#tally?.exported ?? {},
       skipped: this.#tally?.skipped ?? {},
       storeFailure: this.#positions.failure,
@@ -219,6 +225,7 @@ export class PartitionExporting {
     await Promise.all(this.#loops.map((loop) => loop.open()));
     this.#positions.start(timing.storePositionsIntervalMs);
     for (const loop of this.#loops) loop.start();
+    this.#publish();
   }
 
   /**
@@ -307,6 +314,8 @@ export class PartitionExporting {
       delivery,
       checks,
       isCustom,
+      isNamedByUser: spec.isNamedByUser === true,
+      isProjection: spec.isProjection === true,
       mustOpenAtStart: loaded.kind === 'record' && !isCustom,
       progress,
       view,

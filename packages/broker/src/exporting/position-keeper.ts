@@ -9,7 +9,9 @@
 import { exporterLogger, type ExporterLog } from './exporter-logger.js';
 import { invariant, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
+import { missingExporterText, type MissingExporter } from '@grevy/management';
 import type { ExporterLoop } from './exporter-loop.js';
+import { isServerExporterId, statusOfMissing } from './missing-exporters.js';
 import type { PositionStore, StoredPosition, StoredPositions } from './position-store.js';
 
 const NEVER_ACKNOWLEDGED: StoredPosition = { position: -1, metadata: undefined };
@@ -20,6 +22,8 @@ export interface PositionKeeperOptions {
   readonly store: PositionStore;
   readonly runtime: Runtime;
   readonly log: ExporterLog;
+  /** See `ExportingSettings.forgetsMissing`. */
+  readonly forgetsMissing?: boolean | undefined;
   /** Called after each attempt to store the positions, whether it has succeeded or failed. */
   readonly onAttempt: () => void;
 }
@@ -27,6 +31,8 @@ export interface PositionKeeperOptions {
 export class PositionKeeper {
   readonly #options: PositionKeeperOptions;
   #stored: StoredPositions | undefined;
+  /** The positions of the exporters that are missing from the settings. They are stored along with the others. */
+  readonly #missing = new Map<string, StoredPosition>();
   #storing: Promise<void> = Promise.resolve();
   /** The interval between writes; undefined before `start` and after `close`. */
   #intervalMs: number | undefined;
@@ -42,12 +48,19 @@ export class PositionKeeper {
     return this.#failure;
   }
 
+  /** The missing exporters as they are stored, because the log may be compacted only by what survives a crash. */
+  get missing(): readonly MissingExporter[] {
+    return [...(this.#stored ?? [])]
+      .filter(([id]) => this.#missing.has(id))
+      .map(([id, entry]) => statusOfMissing(id, entry));
+  }
+
   /**
-   * Gives every exporter its stored position, and forgets the positions of exporters that are no longer configured.
+   * Gives every exporter its stored position, and notes which exporters are missing from the settings.
    * @throws {Error} when an exporter has seen records that the log does not have
    */
   async restore(committedPosition: number): Promise<void> {
-    const { loops, store, log } = this.#options;
+    const { loops, store, log, forgetsMissing = false } = this.#options;
     const stored = await store.load();
     for (const loop of loops) {
       const entry = stored.get(loop.id) ?? NEVER_ACKNOWLEDGED;
@@ -68,9 +81,39 @@ export class PositionKeeper {
       }
       loop.restore(entry);
     }
-    for (const id of stored.keys()) if (!loops.some((loop) => loop.id === id)) logRemoval(id, log);
+    for (const [id, entry] of stored) {
+      if (loops.some((loop) => loop.id === id)) continue;
+      if (forgetsMissing || (isServerExporterId(id) && entry.isNamedByUser !== true)) {
+        logRemoval(id, log);
+        continue;
+      }
+      this.#missing.set(id, entry);
+      exporterLogger(id, log).warn(missingExporterText(statusOfMissing(id, entry)));
+    }
     this.#stored = stored;
     await this.#store();
+  }
+
+  /** Stops keeping the log for an exporter, if it is missing. */
+  release(id: string): void {
+    const entry = this.#missing.get(id);
+    if (entry === undefined || entry.isReleased === true) return;
+    const released = { ...entry, isReleased: true } as const;
+    this.#missing.set(id, released);
+    exporterLogger(id, this.#options.log).warn(missingExporterText(statusOfMissing(id, released)));
+    this.storeSoon();
+  }
+
+  /**
+   * Deletes the position of an exporter, if it is missing.
+   * @throws {Error} when the positions cannot be stored
+   */
+  async remove(id: string): Promise<void> {
+    if (!this.#missing.delete(id)) return;
+    logRemoval(id, this.#options.log);
+    this.storeSoon();
+    await this.#store();
+    if (this.#failure !== undefined) throw new Error(`The removal is not stored yet: ${this.#failure}`);
   }
 
   /** Starts storing acknowledged positions, at most `intervalMs` after their acknowledgement. */
@@ -109,9 +152,11 @@ export class PositionKeeper {
   #store(): Promise<void> {
     this.#storing = this.#storing.then(async () => {
       const { loops, store, onAttempt } = this.#options;
-      const acknowledged = new Map(loops.map(({ id, progress }) => [id, progress.effective] as const));
+      const entries = (entryOf: (loop: ExporterLoop) => StoredPosition) =>
+        new Map([...loops.map((loop) => [loop.id, entryOf(loop)] as const), ...this.#missing]);
+      const acknowledged = entries(({ progress }) => progress.effective);
       if (this.#stored === undefined || equal(acknowledged, this.#stored)) return;
-      const saved = new Map(loops.map((loop) => [loop.id, loop.positionToStore()] as const));
+      const saved = entries((loop) => loop.positionToStore());
       try {
         await store.save(saved);
         this.#stored = acknowledged;
@@ -126,16 +171,6 @@ export class PositionKeeper {
     });
     return this.#storing;
   }
-}
-
-/**
- * Deletes all stored exporter positions, for a partition that has no exporters. Its log will be compacted beyond these positions,
- * so an exporter that is added again later could not resume from its old position.
- */
-export async function forgetPositions(store: PositionStore, log: ExporterLog): Promise<void> {
-  const stored = await store.load();
-  for (const id of stored.keys()) logRemoval(id, log);
-  if (stored.size > 0) await store.save(new Map());
 }
 
 /**

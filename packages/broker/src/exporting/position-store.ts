@@ -34,6 +34,13 @@ export interface StoredPosition {
   /** The exporter was disabled because of its lag, so the log may lack the records after its position. */
   readonly isGivenUp?: true;
   /**
+   * The exporter was missing from the settings for so long that the log no longer keeps records for it. Unlike with `isGivenUp`,
+   * no setting has allowed that loss, so the exporter stops at the gap.
+   */
+  readonly isReleased?: true;
+  /** Set if a user has given an exporter one of the IDs that the server uses for its own (missing-exporters.ts). */
+  readonly isNamedByUser?: true;
+  /**
    * The number of records that the export target has refused, and that an operator has neither retried nor discarded. The files
    * with those records are on one broker's disk only, so the count is stored here, where all replicas see it.
    */
@@ -145,6 +152,13 @@ const OPTIONAL_NUMBERS: ReadonlySet<string> = new Set<keyof StoredPosition>([
   'rejectedPosition',
 ]);
 
+const FLAGS: ReadonlySet<string> = new Set<keyof StoredPosition>([
+  'isGivenUp',
+  'isReleased',
+  'isNamedByUser',
+  'isChecked',
+]);
+
 function parseEntry(entry: unknown, path: string): StoredPosition {
   if (typeof entry !== 'object' || entry === null || failsChecksum(entry)) throw unreadable(path);
   const position: unknown = 'position' in entry ? entry.position : undefined;
@@ -161,10 +175,10 @@ function parseEntry(entry: unknown, path: string): StoredPosition {
     metadata: metadata === undefined ? undefined : Buffer.from(metadata, 'base64'),
     ...(isValid && delivered !== undefined ? { deliveredPosition: delivered } : {}),
     ...Object.fromEntries(
-      Object.entries(entry).filter(([name, value]) => OPTIONAL_NUMBERS.has(name) && isPosition(value)),
+      Object.entries(entry).filter(([name, value]) =>
+        FLAGS.has(name) ? value === true : OPTIONAL_NUMBERS.has(name) && isPosition(value),
+      ),
     ),
-    ...('isGivenUp' in entry && entry.isGivenUp === true ? { isGivenUp: true } : {}),
-    ...('isChecked' in entry && entry.isChecked === true ? { isChecked: true } : {}),
     ...(recordFormat === undefined ? {} : { recordFormat }),
   };
 }

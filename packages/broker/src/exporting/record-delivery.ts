@@ -43,7 +43,6 @@ export interface RecordDeliveryOptions {
 }
 
 export class RecordDelivery implements Delivery {
-  readonly mayMove = false;
   readonly project: Delivery['project'];
   readonly #options: RecordDeliveryOptions;
   readonly #executor = new SerialExecutor();

@@ -13,8 +13,8 @@ import {
   truncatable,
 } from '@grevy/exporter-api';
 import { createDirectory, syncDirectory } from '@grevy/log';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { REFUSED_LINE_START, refusedLine } from './refused-line.js';
-import { REFUSED_RECORD_PREFIX } from '../broker-logger.js';
 
 export interface RefusedEntry {
   readonly record: ExportedRecord;
@@ -79,7 +79,7 @@ export function refusedRecordsLog(logger: ExporterLogger): RefusedRecords {
     place: 'the log',
     add(entries, now) {
       for (const { record, reason } of entries)
-        logger.error(REFUSED_RECORD_PREFIX + refusedLine(record, reason, now));
+        logger.error(errorMessageOf('REFUSED_RECORD', refusedLine(record, reason, now)));
       return Promise.resolve();
     },
   };

@@ -1,8 +1,8 @@
 /**
  * Retries an export with backoff until the exporter takes the records (spec 04 §A5).
  *
- * Invariant: a record is skipped only after the target has refused it the configured number of times, and the record is in the
- * file of refused records.
+ * Invariant: a record is skipped only after the target has refused it finally or the configured number of times, and the record
+ * is in the file of refused records.
  */
 import {
   ExporterContractError,
@@ -15,13 +15,18 @@ import { keyToText, type Runtime, type Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sleep } from '@grevy/runtime';
 import { requestedPauseMs } from '@grevy/runtime/outgoing';
+import { TargetBehind } from './delivery.js';
 import type { ExportingTiming } from './exporting-timing.js';
 import type { RefusalPolicy } from './refusal-policy.js';
 import type { RefusedEntry, RefusedRecords } from './refused-records.js';
 
 /** Signals that the target has refused some records of a batch and accepted the rest. */
 export class RecordsRefused extends Error {
-  constructor(readonly entries: readonly RefusedEntry[]) {
+  constructor(
+    readonly entries: readonly RefusedEntry[],
+    /** See `BatchResult.isFinal`. */
+    readonly isFinal: boolean,
+  ) {
     super(entries.map(({ record, reason }) => `position ${record.position}: ${reason}`).join('; '));
   }
 }
@@ -53,7 +58,7 @@ export class RetryingExport {
    * Retries an export until it succeeds, its records are set aside as refused, or exporting stops.
    * @param running the first attempt, which has already been started
    * @param again starts another attempt
-   * @throws {ExporterContractError} if an attempt throws this error
+   * @throws {ExporterContractError | TargetBehind} if an attempt throws such an error
    */
   async untilTaken(
     records: readonly [ExportedRecord, ...ExportedRecord[]],
@@ -64,18 +69,18 @@ export class RetryingExport {
     let refusals = 0;
     for (let attempts = 1; ; attempts++) {
       const slow = this.#reportIfSlow(records[0], attempts);
-      let requestedMs: number;
+      let failure: unknown;
       try {
         await running;
         this.#changeBlocked(undefined);
         return 'taken';
       } catch (error) {
         if (error instanceof ExporterContractError) throw error;
-        requestedMs = requestedPauseMs(error);
+        failure = error;
         const refused = this.#refusedBy(error, records);
         const [record] = refused[0] === undefined ? records : [refused[0].record];
         this.#report(record, attempts, error);
-        if (refused.length > 0) refusals += 1;
+        if (refused.length > 0) refusals += error instanceof RecordsRefused && error.isFinal ? Infinity : 1;
         if (refused.length > 0 && refusals >= refusal.tries && (await this.#keep(refused, attempts))) {
           this.#changeBlocked(undefined);
           return 'refused';
@@ -83,7 +88,8 @@ export class RetryingExport {
       } finally {
         slow.cancel();
       }
-      await this.#pause(attempts, requestedMs);
+      await this.#pause(attempts, requestedPauseMs(failure));
+      if (failure instanceof TargetBehind) throw failure;
       if (stopped.aborted) return 'stopped';
       running = again();
     }
@@ -111,7 +117,7 @@ export class RetryingExport {
     records: readonly [ExportedRecord, ...ExportedRecord[]],
   ): readonly RefusedEntry[] {
     const { then } = this.#options.refusal;
-    if (then === 'wait' || error instanceof ExporterContractError) return [];
+    if (then === 'wait' || error instanceof ExporterContractError || error instanceof TargetBehind) return [];
     if (error instanceof RecordsRefused) return error.entries;
     const isRefusal = error instanceof Error && error.name === RecordRefusedError.name;
     if (records.length > 1 || (!isRefusal && then !== 'file-on-any-error')) return [];

@@ -1,5 +1,5 @@
 /** The exporters of one partition on an exporting thread, as the partition sees them. */
-import type { RefusedRecordsOperation } from '@grevy/management';
+import type { ExporterOperation } from '@grevy/management';
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { COMMITTED_NOTICE_DELAY_MS } from '../limits.js';
@@ -56,11 +56,11 @@ export class ThreadedExporting implements ExportingHost {
     this.failRetries('The exporter has stopped.');
   }
 
-  resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
+  operateExporter(operation: ExporterOperation): Promise<void> {
     const id = ++this.#lastRetryId;
     return new Promise((resolve, reject) => {
       this.#retries.set(id, (failure) => (failure === undefined ? resolve() : reject(new Error(failure))));
-      this.link.send({ kind: 'resolveRefused', id, operation });
+      this.link.send({ kind: 'operateExporter', id, operation });
     });
   }
 

@@ -1,7 +1,5 @@
 /**
  * Makes an exporter's uncaught error stop that exporter instead of its thread. All other uncaught errors are handled as usual.
- *
- * On Node.js 20 and 22 this slows every promise of the thread from the first use on.
  */
 import { AsyncLocalStorage } from 'node:async_hooks';
 

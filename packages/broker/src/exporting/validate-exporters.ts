@@ -1,6 +1,6 @@
 /** Validates exporters on throwaway instances at the start of a broker that opens its exporters only later (spec 04 §A2). */
 import type { Runtime } from '@grevy/protocol';
-import { exporterLogger } from './exporter-logger.js';
+import { type ExporterLog, exporterLogger } from './exporter-logger.js';
 import { ExporterMetricsRegistry } from './exporter-metrics-registry.js';
 import type { ExporterSpec } from './exporter-spec.js';
 import { configureExporter, loadExporter } from './load-exporter.js';
@@ -13,11 +13,12 @@ export async function validateExporters(
   specs: readonly ExporterSpec[],
   partitionId: number,
   runtime: Runtime,
+  log: ExporterLog = ignore,
 ): Promise<void> {
   for (const spec of specs) {
     await configureExporter(await loadExporter(spec), spec, {
       partitionId,
-      logger: exporterLogger(spec.id, ignore),
+      logger: exporterLogger(spec.id, log),
       metrics: new ExporterMetricsRegistry(partitionId),
       runtime,
       setFilter: ignore,

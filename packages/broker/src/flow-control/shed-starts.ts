@@ -2,6 +2,7 @@
  * Tracks the processes whose starts a partition rejects under back-pressure, with the reason and the duration. The partition's
  * status, metrics and log show them.
  */
+import { getOrCreate } from '@grevy/protocol';
 import { SHEDDING } from '../limits.js';
 import type { WorkOwner } from './work-owner.js';
 
@@ -69,11 +70,12 @@ export class ShedStarts {
 
   add({ tenantId, bpmnProcessId }: WorkOwner, reason: ShedReason, isRejecting: boolean, nowMs: number): void {
     const id = `${tenantId}\u0000${bpmnProcessId}`;
-    let shedding = this.#byProcess.get(id);
-    if (shedding === undefined) {
-      shedding = { owner: { tenantId, bpmnProcessId }, reason, shed: new Period(), rejected: new Period() };
-      this.#byProcess.set(id, shedding);
-    }
+    const shedding = getOrCreate(this.#byProcess, id, () => ({
+      owner: { tenantId, bpmnProcessId },
+      reason,
+      shed: new Period(),
+      rejected: new Period(),
+    }));
     shedding.reason = reason;
     shedding.shed.extendTo(nowMs);
     if (isRejecting) shedding.rejected.extendTo(nowMs);

@@ -14,6 +14,8 @@ import type { BrokerLogger } from '../broker-logger.js';
 import type { DataDirectory, PartitionDirectories } from '../data-directory/data-directory.js';
 import { ReplicaOwnership } from '../data-directory/replica-ownership.js';
 import type { ExporterSpec } from '../exporting/exporter-spec.js';
+import { inheritedPositions } from '../exporting/missing-exporters.js';
+import { positionStoreIn } from '../exporting/position-store.js';
 import { PARTITION_RETRY_MS } from '../limits.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import type { PartitionSettings } from '../partition/partition-settings.js';
@@ -243,10 +245,18 @@ export class HostedPartitions {
   }
 
   async #createDirectories(partitionId: number): Promise<PartitionDirectories | undefined> {
-    const { directory, configuration } = this.options;
+    const { directory, configuration, isReplicated } = this.options;
     const { partitions, routing } = configuration.current;
     if (partitions.length > routing.messagePartitionCount) await directory?.notePartitionsAdded();
-    return directory?.partition(partitionId);
+    if (directory === undefined) return undefined;
+    const directories = await directory.partition(partitionId);
+    if (isReplicated || partitionId <= routing.messagePartitionCount) return directories;
+    const [own, ofFirst] = [
+      positionStoreIn(directories.root),
+      positionStoreIn((await directory.partition(1)).root),
+    ];
+    if ((await own.load()).size === 0) await own.save(await inheritedPositions(ofFirst));
+    return directories;
   }
 
   async #prepare(

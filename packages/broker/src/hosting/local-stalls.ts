@@ -8,6 +8,11 @@ export function localStalls(partitions: readonly ManagedPartition[], syncMs: num
   if (syncMs > OVERDUE_WRITE_MS)
     add('The disk of the data directory', `takes at least ${syncMs} ms for a sync`);
   for (const { partitionId, status } of partitions) {
+    // The broker stays ready, because its other partitions work, and this one does until its state has outgrown the memory.
+    if (status.isCheckpointOverdue === true) {
+      const subject = `The checkpoint of partition ${partitionId}`;
+      stalls.push({ subject, reason: 'makes no progress: check the disk', affectsReadiness: false });
+    }
     if (status.isThreadHung === true) add(`The thread of partition ${partitionId}`, 'does not respond');
     // An unhealthy partition is not reported as stalled, because the cause is known, such as a full disk, and its broker still
     // serves searches.

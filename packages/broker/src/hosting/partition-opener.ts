@@ -2,8 +2,8 @@
  * Opens partitions on the right thread. A single partition shares the broker's thread, and several are assigned to worker threads
  * (ADR 26). The partition's code is the same in both cases.
  */
+import { availableParallelism } from 'node:os';
 import type { Runtime } from '@grevy/protocol';
-import { usableCores } from '@grevy/runtime';
 import { allOrClosed } from '../partition/all-or-closed.js';
 import { openLocalPartition } from '../local-replica/local-replica.js';
 import type { PartitionPort } from '../partition/partition-port.js';
@@ -24,7 +24,10 @@ export class PartitionOpener {
 
   constructor(private readonly options: PartitionOpenerOptions) {
     const isReplicated = options.cluster?.openPartition !== undefined;
-    this.#pool = new ThreadPool(options.maxThreads ?? usualThreads(usableCores(), isReplicated), options);
+    this.#pool = new ThreadPool(
+      options.maxThreads ?? usualThreads(availableParallelism(), isReplicated),
+      options,
+    );
   }
 
   /**

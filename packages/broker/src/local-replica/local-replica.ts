@@ -187,7 +187,7 @@ function openExporters(
       directories === undefined
         ? {
             kind: 'shared',
-            openSource: followedRecords(log, 0),
+            openSource: followedRecords(log),
             positions: new MemoryPositionStore(),
             isInMemory: true,
           }

@@ -1,6 +1,6 @@
 /** The gauges of the broker that belong to no partition: job streams and the disk (spec 15 §12.2). */
 import { CollectedMetrics } from '@grevy/management';
-import { Gauge, type Registry } from 'prom-client';
+import { Gauge, type Registry } from '@prometheus-io/client';
 import type { OpenJobStreams } from '../open-job-streams.js';
 
 export interface ObservedBroker {

@@ -1,12 +1,9 @@
 /** The broker's metrics: its process, its partitions' states, and what the partitions count (spec 15 §12). */
-import type { PartitionStatus } from '@grevy/management';
-import { AggregatorRegistry, Gauge, Registry } from 'prom-client';
-import { CreatedSeries } from '@grevy/management';
-import { PARTITION_GROUP } from './log-metrics.js';
+import { CollectedMetrics, CreatedSeries, type PartitionStatus } from '@grevy/management';
+import { Registry } from '@prometheus-io/client';
+import { RAFT_GROUP } from './metric-group.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import { processMetrics } from './process-metrics.js';
-
-const RAFT_GROUP = { partitionGroupName: PARTITION_GROUP };
 
 export class BrokerMetrics {
   readonly registry = new Registry();
@@ -72,18 +69,10 @@ export class BrokerMetrics {
 
   /** Registers a gauge that is read from each partition at each scrape. */
   partitionGauge(name: string, help: string, read: (partition: PartitionPort) => number, labels = {}): void {
-    const { partitions, registry } = this;
-    new Gauge({
-      name,
-      help,
-      labelNames: [...Object.keys(labels), 'partition'],
-      registers: [registry],
-      collect() {
-        this.reset();
-        for (const each of partitions())
-          this.set({ ...labels, partition: String(each.partitionId) }, read(each));
-      },
-    });
+    const labelNames = [...Object.keys(labels), 'partition'];
+    new CollectedMetrics(this.registry, this.partitions).series(name, help, labelNames, (partitions) =>
+      partitions.map((each) => [{ ...labels, partition: String(each.partitionId) }, read(each)]),
+    );
   }
 
   /** Adds a source of metrics from other processes, whose values are summed with the broker's own. */
@@ -96,7 +85,7 @@ export class BrokerMetrics {
     const counted = await Promise.all(this.partitions().map((partition) => partition.metrics()));
     const others = await Promise.all(this.#others.map((read) => read()));
     const own = await Promise.all([this.#process, this.registry].map((each) => each.getMetricsAsJSON()));
-    const all = AggregatorRegistry.aggregate([...own, ...counted, ...others.flat()]);
+    const all = Registry.aggregate([...own, ...counted, ...others.flat()]);
     const text = await all.metrics();
     return text + (await this.#created.exposition(await all.getMetricsAsJSON()));
   }

@@ -1,69 +1,49 @@
 /** Counts the events of a partition, under the metric names that Zeebe's dashboards read (spec 15 §12.1). */
 import type { PostCommitTask } from '@grevy/engine';
+import type { TalliedCounter } from '@grevy/management';
+import type { Registry } from '@prometheus-io/client';
 import { consumerFilter, type AnyRecord } from '@grevy/protocol';
-import type { Registry } from 'prom-client';
 import { elementActionOf, JOB_ACTIONS, USER_TASK_ACTIONS } from '../core/counted-events.js';
-import { TalliedCounter } from '@grevy/management';
 import { JobEventCounter } from './job-event-counter.js';
+import { MetricGroup } from './metric-group.js';
 
 const isCounted = consumerFilter('metrics');
 
-export class EventCounters {
-  readonly #elementInstances: TalliedCounter;
+export class EventCounters extends MetricGroup {
+  readonly #elementInstances = this.counter(
+    'zeebe_element_instance_events_total',
+    'Number of element instances by what happened to them and their BPMN type',
+    ['action', 'type'],
+  );
   readonly #executedInstances: TalliedCounter;
-  readonly #creations: TalliedCounter;
-  readonly #jobs: JobEventCounter;
-  readonly #userTasks: TalliedCounter;
-  readonly #incidents: TalliedCounter;
+  readonly #creations = this.counter(
+    'zeebe_process_instance_creations_total',
+    'Number of created process instances by how they were created',
+    ['creation_mode'],
+  );
+  readonly #jobs = new JobEventCounter(this.registry, this.partition);
+  readonly #userTasks = this.counter(
+    'grevy_user_task_events_total',
+    'Number of events of native user tasks',
+    ['action'],
+  );
+  readonly #incidents = this.counter('zeebe_incident_events_total', 'Number of incident events', ['action']);
   readonly #decisions: TalliedCounter;
 
   constructor(registry: Registry, partition: string, organizationId: string) {
-    const registers = [registry];
-    const ofPartition = { partition };
-    const ofOrganization = { organizationId, partition };
-    this.#elementInstances = new TalliedCounter({
-      name: 'zeebe_element_instance_events_total',
-      help: 'Number of element instances by what happened to them and their BPMN type',
-      labelNames: ['action', 'type'],
-      constantLabels: ofPartition,
-      registers,
-    });
-    this.#executedInstances = new TalliedCounter({
-      name: 'zeebe_executed_instances_total',
-      help: 'Number of root process instances by what happened to them',
-      labelNames: ['type', 'action'],
-      constantLabels: ofOrganization,
-      registers,
-    });
-    this.#creations = new TalliedCounter({
-      name: 'zeebe_process_instance_creations_total',
-      help: 'Number of created process instances by how they were created',
-      labelNames: ['creation_mode'],
-      constantLabels: ofPartition,
-      registers,
-    });
-    this.#jobs = new JobEventCounter(registry, partition);
-    this.#userTasks = new TalliedCounter({
-      name: 'grevy_user_task_events_total',
-      help: 'Number of events of native user tasks',
-      labelNames: ['action'],
-      constantLabels: ofPartition,
-      registers,
-    });
-    this.#incidents = new TalliedCounter({
-      name: 'zeebe_incident_events_total',
-      help: 'Number of incident events',
-      labelNames: ['action'],
-      constantLabels: ofPartition,
-      registers,
-    });
-    this.#decisions = new TalliedCounter({
-      name: 'zeebe_evaluated_dmn_elements_total',
-      help: 'Number of evaluated DMN elements, required decisions included',
-      labelNames: ['action'],
-      constantLabels: ofOrganization,
-      registers,
-    });
+    super(registry, partition);
+    this.#executedInstances = this.counter(
+      'zeebe_executed_instances_total',
+      'Number of root process instances by what happened to them',
+      ['type', 'action'],
+      { organizationId },
+    );
+    this.#decisions = this.counter(
+      'zeebe_evaluated_dmn_elements_total',
+      'Number of evaluated DMN elements, required decisions included',
+      ['action'],
+      { organizationId },
+    );
   }
 
   /** Counts the jobs that were announced to workers, pushed to them, or skipped by their polls. */

@@ -1,10 +1,10 @@
 /**
- * Measures the event loop's lag, under the metric names of `prom-client` (ADR 35). That library's own monitor is not used. It
- * wakes an idle thread a hundred times a second, and if it is given a longer sampling period, it reports that period as lag.
+ * Measures the event loop's lag, under the metric names of the Prometheus client (ADR 35). That library's own monitor is not used.
+ * It wakes an idle thread a hundred times a second, and if it is given a longer sampling period, it reports that period as lag.
  */
 // eslint-disable-next-line no-restricted-imports -- The metric describes the real event loop, and no decision depends on it.
-import { monitorEventLoopDelay, type IntervalHistogram } from 'node:perf_hooks';
-import { Gauge, type Registry } from 'prom-client';
+import { monitorEventLoopDelay, type ELDHistogram } from 'node:perf_hooks';
+import { Gauge, type Registry } from '@prometheus-io/client';
 import { EVENT_LOOP_SAMPLE_PERIOD_MS } from '../limits.js';
 
 const NANOSECONDS_PER_SECOND = 1e9;
@@ -14,7 +14,7 @@ function lagSeconds(intervalNs: number): number {
   return Math.max(0, intervalNs / NANOSECONDS_PER_SECOND - EVENT_LOOP_SAMPLE_PERIOD_MS / 1000);
 }
 
-const STATISTICS: Readonly<Record<string, (histogram: IntervalHistogram) => number>> = {
+const STATISTICS: Readonly<Record<string, (histogram: ELDHistogram) => number>> = {
   min: ({ min }) => lagSeconds(min),
   max: ({ max }) => lagSeconds(max),
   mean: ({ mean }) => lagSeconds(mean),
@@ -32,7 +32,7 @@ export function measureEventLoopLag(registry: Registry): void {
   for (const [index, [statistic, valueOf]] of statistics.entries()) {
     const name = `nodejs_eventloop_lag_${statistic}_seconds`;
     registry.removeSingleMetric(name);
-    const gauge: Gauge = new Gauge({
+    const gauge: Gauge<string> = new Gauge({
       name,
       help: `Lag of the event loop since the last scrape (${statistic}).`,
       registers: [registry],

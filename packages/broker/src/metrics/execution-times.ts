@@ -3,39 +3,25 @@
  * jobs that begin while the partition is running are measured.
  */
 import type { AnyRecord, Key } from '@grevy/protocol';
-import { Histogram, type Registry } from 'prom-client';
 import { MAX_MEASURED_EXECUTIONS } from '../limits.js';
-import { LATENCY_BUCKETS } from '@grevy/management';
+import type { TalliedHistogram } from '@grevy/management';
+import { MetricGroup, NO_LABELS } from './metric-group.js';
 
-export class ExecutionTimes {
+export class ExecutionTimes extends MetricGroup {
   readonly #instancesSince = new Map<Key, number>();
   readonly #jobsSince = new Map<Key, number>();
-  readonly #instanceTime: Histogram<'partition'>;
-  readonly #jobLifeTime: Histogram<'partition'>;
-  readonly #jobActivationTime: Histogram<'partition'>;
-
-  constructor(
-    registry: Registry,
-    private readonly partition: string,
-  ) {
-    const histogram = (name: string, help: string) =>
-      new Histogram({
-        name,
-        help,
-        labelNames: ['partition'] as const,
-        buckets: LATENCY_BUCKETS,
-        registers: [registry],
-      });
-    this.#instanceTime = histogram(
-      'zeebe_process_instance_execution_time',
-      'Seconds from the activation of a process instance to its end',
-    );
-    this.#jobLifeTime = histogram('zeebe_job_life_time', 'Seconds from the creation of a job to its end');
-    this.#jobActivationTime = histogram(
-      'zeebe_job_activation_time',
-      'Seconds from the creation of a job to its activation',
-    );
-  }
+  readonly #instanceTime = this.histogram(
+    'zeebe_process_instance_execution_time',
+    'Seconds from the activation of a process instance to its end',
+  );
+  readonly #jobLifeTime = this.histogram(
+    'zeebe_job_life_time',
+    'Seconds from the creation of a job to its end',
+  );
+  readonly #jobActivationTime = this.histogram(
+    'zeebe_job_activation_time',
+    'Seconds from the creation of a job to its activation',
+  );
 
   count(event: AnyRecord): void {
     switch (event.valueType) {
@@ -60,15 +46,15 @@ export class ExecutionTimes {
     }
   }
 
-  #ended(sinces: Map<Key, number>, key: Key, now: number, histogram: Histogram<'partition'>): void {
+  #ended(sinces: Map<Key, number>, key: Key, now: number, histogram: TalliedHistogram): void {
     const since = sinces.get(key);
     if (since === undefined) return;
     sinces.delete(key);
     this.#observe(histogram, now - since);
   }
 
-  #observe(histogram: Histogram<'partition'>, durationMs: number): void {
-    histogram.observe({ partition: this.partition }, durationMs / 1_000);
+  #observe(histogram: TalliedHistogram, durationMs: number): void {
+    histogram.observe(NO_LABELS, durationMs / 1_000);
   }
 }
 

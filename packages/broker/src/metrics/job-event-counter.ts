@@ -1,26 +1,15 @@
 /** Counts job events by job type. An expression can give every job a type of its own, so the number of series is limited. */
-import { TalliedCounter } from '@grevy/management';
-import type { Registry } from 'prom-client';
 import { IDLE_JOB_TYPE_DAYS, MAX_COUNTED_JOB_TYPES, MIN_COUNTED_JOB_TYPES } from '../limits.js';
+import { MetricGroup } from './metric-group.js';
 
 const DAY_MS = 86_400_000;
 const OTHER_TYPES = '(other)';
 
-export class JobEventCounter {
-  readonly #counter: TalliedCounter;
+export class JobEventCounter extends MetricGroup {
   /** The job types that have series, with the day of their last event. */
   readonly #lastDays = new Map<string, number>();
   #day = 0;
-
-  constructor(registry: Registry, partition: string) {
-    this.#counter = new TalliedCounter({
-      name: 'zeebe_job_events_total',
-      help: 'Number of job events',
-      labelNames: ['action', 'type'],
-      constantLabels: { partition },
-      registers: [registry],
-    });
-  }
+  readonly #counter = this.counter('zeebe_job_events_total', 'Number of job events', ['action', 'type']);
 
   inc(action: string, type: string, count = 1): void {
     const hasSeries = this.#lastDays.size < MAX_COUNTED_JOB_TYPES || this.#lastDays.has(type);

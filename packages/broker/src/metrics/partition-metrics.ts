@@ -1,7 +1,7 @@
 /** The metrics of one partition, which are collected on the partition's thread (spec 15 §12.1, §12.2). */
 import type { PartitionStatus } from '@grevy/management';
 import type { AnyRecord } from '@grevy/protocol';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import type { LoopStatus } from '../partition/loop-status.js';
 import type { CheckpointTaken, CommitTiming } from '../partition/partition-listener.js';
 import type { Recovered } from '../partition/recovery.js';

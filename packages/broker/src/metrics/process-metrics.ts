@@ -1,8 +1,8 @@
 /** The metrics of the Node.js process: its memory, event loop and garbage collection. */
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { measureEventLoopLag } from './event-loop-lag.js';
 
-/** The event loop monitor of `prom-client` cannot be switched off, so it gets the longest sampling period that a timer allows. */
+/** The library's two monitors of the event loop cannot be switched off, so they get the longest period that a timer allows. */
 const NEVER_MS = 2 ** 31 - 1;
 
 let registry: Registry | undefined;
@@ -14,7 +14,13 @@ let registry: Registry | undefined;
 export function processMetrics(): Registry {
   if (registry === undefined) {
     registry = new Registry();
-    collectDefaultMetrics({ register: registry, eventLoopMonitoringPrecision: NEVER_MS });
+    collectDefaultMetrics({
+      register: registry,
+      eventLoopMonitoringPrecision: NEVER_MS,
+      eventLoopUtilizationTimeout: NEVER_MS,
+    });
+    for (const kind of ['summary', 'histogram'])
+      registry.removeSingleMetric(`nodejs_eventloop_utilization_${kind}`);
     measureEventLoopLag(registry);
   }
   return registry;

@@ -1,6 +1,6 @@
 /** The metrics for back-pressure and exporting, which are read from a partition's status (spec 15 §12.2). */
 import { CollectedMetrics, type PartitionStatus } from '@grevy/management';
-import { Counter, Gauge, type Registry } from 'prom-client';
+import { Counter, type Registry } from '@prometheus-io/client';
 
 /** Registers metrics that are read from the partition's status at each scrape. */
 export function registerStatusMetrics(
@@ -34,19 +34,13 @@ export function registerStatusMetrics(
     'Commands that wait to be processed, whoever sent them',
     ({ waitingCommands }) => waitingCommands,
   );
-  const perShedProcess = (name: string, help: string, duration: 'forMs' | 'rejectedForMs'): void => {
-    new Gauge({
-      name,
-      help,
-      labelNames: ['partition', 'tenantId', 'bpmnProcessId', 'reason'],
-      registers: [registry],
-      collect() {
-        this.reset();
-        for (const { tenantId, bpmnProcessId, reason, [duration]: ms } of status().shedStarts ?? [])
-          this.set({ partition, tenantId, bpmnProcessId, reason }, ms / 1_000);
-      },
-    });
-  };
+  const perShedProcess = (name: string, help: string, duration: 'forMs' | 'rejectedForMs'): void =>
+    metrics.series(name, help, ['partition', 'tenantId', 'bpmnProcessId', 'reason'], ({ shedStarts = [] }) =>
+      shedStarts.map(({ tenantId, bpmnProcessId, reason, [duration]: ms }) => [
+        { partition, tenantId, bpmnProcessId, reason },
+        ms / 1_000,
+      ]),
+    );
   perShedProcess(
     'grevy_shed_starts_seconds',
     'Seconds for which back-pressure has been delaying or rejecting the starts of a process',
@@ -57,29 +51,18 @@ export function registerStatusMetrics(
     'Seconds for which a gateway has been rejecting the shed starts of a process after they had waited in vain',
     'rejectedForMs',
   );
-  registerExporterMetrics(registry, partition, status);
+  registerExporterMetrics(metrics, partition);
 }
 
-function registerExporterMetrics(registry: Registry, partition: string, status: () => PartitionStatus): void {
-  const registers = [registry];
+function registerExporterMetrics(metrics: CollectedMetrics<PartitionStatus>, partition: string): void {
   const perExporter = (
     name: string,
     help: string,
     read: (exporter: PartitionStatus['exporting']['exporters'][number], status: PartitionStatus) => number,
-  ): void => {
-    new Gauge({
-      name,
-      help,
-      labelNames: ['exporter', 'partition'],
-      registers,
-      collect() {
-        const current = status();
-        for (const exporter of current.exporting.exporters) {
-          this.set({ exporter: exporter.id, partition }, read(exporter, current));
-        }
-      },
-    });
-  };
+  ): void =>
+    metrics.series(name, help, ['exporter', 'partition'], (status) =>
+      status.exporting.exporters.map((each) => [{ exporter: each.id, partition }, read(each, status)]),
+    );
   perExporter(
     'zeebe_exporter_last_exported_position',
     'Position of the last record that the exporter was given',
@@ -112,19 +95,22 @@ function registerExporterMetrics(registry: Registry, partition: string, status: 
     'Records that the target has permanently refused since the start; `grevy refused list` shows those that still wait',
     ({ refusedRecords = 0 }) => refusedRecords,
   );
-  new Counter({
-    name: 'zeebe_exporter_events_total',
-    help: 'Number of records that exporters were offered, or that none of them wants',
-    labelNames: ['action', 'partition', 'valueType'],
-    registers,
-    collect() {
-      this.reset();
-      const { exported, skipped } = status().exporting;
-      for (const [action, counts] of Object.entries({ exported, skipped })) {
-        for (const [valueType, count] of Object.entries(counts)) {
-          this.inc({ action, partition, valueType }, count);
-        }
-      }
-    },
-  });
+  metrics.series(
+    'grevy_exporter_missing',
+    '1 for an exporter that is missing from the settings, until its removal is confirmed',
+    ['exporter', 'partition'],
+    ({ exporting: { missing = [] } }) => missing.map(({ id }) => [{ exporter: id, partition }, 1]),
+  );
+  metrics.series(
+    'zeebe_exporter_events_total',
+    'Number of records that exporters were offered, or that none of them wants',
+    ['action', 'partition', 'valueType'],
+    ({ exporting: { exported, skipped } }) =>
+      Object.entries({ exported, skipped }).flatMap(([action, counts]) =>
+        Object.entries(counts).map(
+          ([valueType, count]) => [{ action, partition, valueType }, count] as const,
+        ),
+      ),
+    Counter,
+  );
 }

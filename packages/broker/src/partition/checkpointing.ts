@@ -11,20 +11,15 @@ import type { EngineState } from '@grevy/engine';
 import { invariant, type Runtime } from '@grevy/protocol';
 import { Housekeeping } from '@grevy/runtime';
 import type { Checkpoints } from '@grevy/store';
+import type { ReplayStart } from '../core/replay.js';
 import { CHECKPOINT_SLICE_BYTES, CHECKPOINT_SLICE_ENTITIES, EVICTION_SLICE_ENTITIES } from '../limits.js';
 import { writeCheckpointMetadata, type CheckpointMetadata } from './checkpoint-metadata.js';
-
-export interface CheckpointPosition {
-  /** Position of the last record that the state reflects. */
-  readonly position: number;
-  readonly lastProcessedPosition: number;
-}
 
 export interface CheckpointingEvents {
   /** Resolves when the log is durable up to the position, and rejects if the append has failed. */
   whenConfirmed(position: number): Promise<void>;
   /** Called when a checkpoint has been committed. */
-  onCommitted(checkpoint: CheckpointPosition): Promise<void>;
+  onCommitted(checkpoint: ReplayStart): Promise<void>;
 }
 
 export class Checkpointing {
@@ -51,14 +46,14 @@ export class Checkpointing {
    * @returns the duration of the commit, in milliseconds
    * @throws CheckpointError if the write fails; the next checkpoint then includes the unwritten changes
    */
-  take(at: CheckpointPosition): Promise<number> {
+  take(at: ReplayStart): Promise<number> {
     this.#running ??= this.#write(at).finally(() => {
       this.#running = undefined;
     });
     return this.#running;
   }
 
-  async #write(at: CheckpointPosition): Promise<number> {
+  async #write(at: ReplayStart): Promise<number> {
     invariant(
       at.position >= this.store.position,
       `A checkpoint at position ${at.position} would replace the newer one at ${this.store.position}`,

@@ -4,6 +4,7 @@ import {
   type AnyRecord,
   type CommandRequest,
   InvariantError,
+  type RequestTag,
   type Runtime,
   type ValueType,
 } from '@grevy/protocol';
@@ -11,17 +12,16 @@ import type { CommandFailure, Offer, PartitionCore } from '../core/partition-cor
 import { momentOf } from './current-moment.js';
 import { DeploymentCatchUp } from './deployment-catch-up.js';
 import { DistributionWait } from './distribution-wait.js';
+import { type InquiredLeader, Inquiries } from './inquiries.js';
 import type { PartitionListener } from './partition-listener.js';
 import { ResumptionWait } from './resumption-wait.js';
 import { WaitingRequests, type Respond } from './waiting-requests.js';
 
-interface Leader {
+interface Leader extends InquiredLeader {
   /** Schedules the next turn of the partition's processing loop. */
   wake(): void;
   fail(error: unknown): void;
   isStateDamaged(): boolean;
-  allWritten(): Promise<void>;
-  confirmedPosition(): number;
 }
 
 export class ClientRequests {
@@ -29,12 +29,15 @@ export class ClientRequests {
   readonly #distributionWait: DistributionWait;
   readonly #resumptionWait: ResumptionWait;
   readonly #catchUp: DeploymentCatchUp;
+  readonly #inquiries: Inquiries;
   /**
-   * The requests that are held until this partition has received the deployments that it has missed. They get temporary negative
-   * IDs, because the partition's core assigns the real ID only when it accepts a request.
+   * The requests that the partition's core does not have, and which get negative IDs: inquiries, and the requests that are held
+   * until this partition has received the deployments that it has missed.
    */
   readonly #heldRequests = new WaitingRequests();
   #lastHeldId: RequestId = 0;
+  /** The inquiries that wait for the response to a request of the core, by that request's ID. */
+  readonly #inquirers = new WaitingRequests();
 
   constructor(
     private readonly core: PartitionCore,
@@ -43,7 +46,10 @@ export class ClientRequests {
     private readonly leader: Leader,
   ) {
     this.#distributionWait = new DistributionWait(core.engine.state, runtime, {
-      respond: (response, position) => this.#requests.answer(response, position),
+      respond: (response, position) => {
+        this.#requests.answer(response, position);
+        this.#inquirers.answer(response, position);
+      },
       timedOut: (receiverId) => listener.distributionTimedOut?.(receiverId),
       interrupted: () => listener.distributionInterrupted?.(),
       failed: (error) => this.leader.fail(error),
@@ -52,6 +58,7 @@ export class ClientRequests {
       respond: (response, position) => this.#distributionWait.add(response, position),
       failed: (error) => this.leader.fail(error),
     });
+    this.#inquiries = new Inquiries(core, leader, runtime);
     this.#catchUp = new DeploymentCatchUp(core, runtime, {
       send: (probe) => listener.sendCommand(probe),
       timedOut: () => listener.catchUpTimedOut?.(),
@@ -63,6 +70,9 @@ export class ClientRequests {
    * @returns undefined if the command was refused, and `respond` has been called already
    */
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
+    const { tag, inquiresAfter } = request;
+    if (tag !== undefined && inquiresAfter !== undefined)
+      return this.#inquire(request.valueType, tag, inquiresAfter, respond);
     const result = this.core.query(request, momentOf(this.runtime, this.core.engine).nowMs);
     if (result !== undefined) {
       this.#requests.add(result.requestId, respond);
@@ -112,7 +122,32 @@ export class ClientRequests {
     this.#resumptionWait.stop();
     this.#distributionWait.stop();
     this.#requests.failAll(outcomeOf);
+    this.#inquirers.failAll(outcomeOf);
     this.close();
+  }
+
+  #inquire(valueType: ValueType, tag: RequestTag, afterPosition: number, respond: Respond): RequestId {
+    const heldId = (this.#lastHeldId -= 1);
+    this.#heldRequests.add(heldId, respond);
+    const settle: Respond = (outcome) => this.#heldRequests.settle(heldId, outcome);
+    const isOpen = (requestId: RequestId): void => {
+      this.#inquirers.forget(requestId);
+      this.#inquirers.add(requestId, settle);
+    };
+    const hasEnded: Respond = (outcome) => {
+      if (outcome.kind !== 'accepted') return settle(outcome);
+      // A response from the log may still have to wait for other partitions, as it did at the leader that has lost it.
+      isOpen(heldId);
+      this.respond(
+        { kind: 'accepted', requestId: heldId, record: outcome.record },
+        this.leader.confirmedPosition(),
+      );
+    };
+    const inquire = (): void => this.#inquiries.add({ tag, afterPosition, isOpen, hasEnded });
+    // The request itself may still be held, and must reach the core before the inquiry about it does.
+    if (this.#catchUp.mustWait(valueType)) this.#catchUp.hold(inquire);
+    else inquire();
+    return heldId;
   }
 
   #hold<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {

@@ -9,7 +9,6 @@ import type { Moment } from '../core/moment.js';
  */
 export function momentOf(runtime: Runtime, { environment, state }: Engine): Moment {
   const systemMs = runtime.now();
-  const nowMs =
-    environment.isClockAdjustable === true ? clockTimeMs(state.clock.setting, systemMs) : systemMs;
+  const nowMs = environment.isClockAdjustable === true ? clockTimeMs(state.clock.value, systemMs) : systemMs;
   return { nowMs, monotonicMs: runtime.monotonicMs() };
 }

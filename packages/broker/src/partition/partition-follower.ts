@@ -69,7 +69,7 @@ export class PartitionFollower {
   }
 
   get clock(): ClockSetting {
-    return this.replay.engine.state.clock.setting;
+    return this.replay.engine.state.clock.value;
   }
 
   /**

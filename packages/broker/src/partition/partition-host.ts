@@ -9,6 +9,7 @@ import type { CommandRequest, Runtime, ValueType } from '@grevy/protocol';
 import { BackupBarrier } from '../backup/backup-barrier.js';
 import { Scrubber, type ScrubbedStore } from '../disk/scrubber.js';
 import { commandsWait } from '../exporting/lag-policy.js';
+import { OVERDUE_CHECKPOINT_WRITE_MS } from '../limits.js';
 import { PartitionMetrics } from '../metrics/partition-metrics.js';
 import { IDLE_LOOP } from './loop-status.js';
 import type { PartitionContext } from './partition-context.js';
@@ -28,6 +29,8 @@ export class PartitionHost implements PartitionPort {
   readonly #backupBarrier: BackupBarrier;
   readonly #scrubber: Scrubber;
   readonly #erasure: ReplicaErasure;
+  readonly #runtime: Runtime;
+  #awaited: { readonly write: object; readonly sinceMs: number } | undefined;
 
   /**
    * Creates the host of a partition, and opens the partition's replica with `openReplica`. Errors of that function are passed on.
@@ -58,6 +61,7 @@ export class PartitionHost implements PartitionPort {
     this.partitionId = settings.partitionId;
     this.#processing = processing;
     this.#metrics = metrics;
+    this.#runtime = runtime;
     this.#backupBarrier = new BackupBarrier(runtime);
     this.#erasure = new ReplicaErasure(replica);
     metrics.observeStatus(
@@ -90,17 +94,31 @@ export class PartitionHost implements PartitionPort {
     if (status === undefined) throw new Error(`Partition ${this.partitionId} neither leads nor follows.`);
     const health = replica.isHeldUp === true && status.health === 'HEALTHY' ? 'UNHEALTHY' : status.health;
     const exporting = replica.exporting.status();
-    return { ...status, health, exporting, exportersHealthy: isHealthy(exporting) };
+    const overdue = this.#isCheckpointOverdue() && { isCheckpointOverdue: true };
+    return { ...status, ...overdue, health, exporting, exportersHealthy: isHealthy(exporting) };
+  }
+
+  /** This needs no timer, because the broker reads the status every second. */
+  #isCheckpointOverdue(): boolean {
+    const write = this.replica.checkpoints.awaitedWrite;
+    if (write === undefined) return false;
+    const nowMs = this.#runtime.monotonicMs();
+    if (write !== this.#awaited?.write) this.#awaited = { write, sinceMs: nowMs };
+    return nowMs - this.#awaited.sinceMs > OVERDUE_CHECKPOINT_WRITE_MS;
   }
 
   submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): RequestId | undefined {
     const { leader } = this.#processing;
-    if (leader === undefined) {
+    if (leader === undefined || (request.epoch !== undefined && request.epoch !== this.epoch)) {
       const message = `Partition ${this.partitionId} is not led by this broker.`;
       respond({ kind: 'failed', code: 'PARTITION_LEADER_MISMATCH', message });
       return undefined;
     }
-    if (this.replica.exporting.stopsCommands && leader.health !== 'DEAD') {
+    if (
+      this.replica.exporting.stopsCommands &&
+      leader.health !== 'DEAD' &&
+      request.inquiresAfter === undefined
+    ) {
       respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: commandsWait(this.partitionId) });
       return undefined;
     }
@@ -132,7 +150,9 @@ export class PartitionHost implements PartitionPort {
         return replica.exporting.operate(operation.kind);
       case 'retry-refused-records':
       case 'forget-refused-records':
-        return replica.exporting.resolveRefused(operation);
+      case 'remove-exporter':
+      case 'accept-exporter-gap':
+        return replica.exporting.operateExporter(operation);
       case 'suspend-replica-exporters':
       case 'resume-replica-exporters':
         if (replica.setOwnExportersSuspended === undefined) {
@@ -144,6 +164,7 @@ export class PartitionHost implements PartitionPort {
       case 'update-replica-exporters':
         return replica.updateOwnExporters?.();
       case 'disk-space':
+        replica.exporting.setDiskFull(!operation.isEnough);
         return this.#processing.setBlocked('disk-space', !operation.isEnough);
       case 'begin-backup':
         return replica.beginBackup(operation.directory);

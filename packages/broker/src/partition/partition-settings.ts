@@ -6,7 +6,7 @@
  */
 import type { EngineSettings, StateSettings } from '@grevy/engine';
 import type { SegmentLogSettings, VolatileLogSettings } from '@grevy/log';
-import type { CoreSettings } from '../core/partition-core.js';
+import type { CoreSettings } from '../core/core-settings.js';
 import type { PartitionDirectories } from '../data-directory/data-directory.js';
 import type { DiskWatermarks } from '../disk/disk-watermarks.js';
 import type { ExporterSpec } from '../exporting/exporter-spec.js';

@@ -27,6 +27,6 @@ export function statusOfLeader(partition: Partition): ProcessingStatus {
     suspendedInstances: state.suspensions.table.size,
     drainingDefinitions: state.drainingDefinitions.own.length,
     bufferedMessages: state.messages.table.size,
-    clock: state.clock.setting,
+    clock: state.clock.value,
   };
 }

@@ -25,7 +25,8 @@ import {
 import { LogError, type LeaderInfo, type LogCursor, type PartitionLog } from '@grevy/log';
 import { type CommandRequest, type Key, type Runtime, type Timer, type ValueType } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
-import type { CoreSettings, PartitionCore } from '../core/partition-core.js';
+import type { CoreSettings } from '../core/core-settings.js';
+import type { PartitionCore } from '../core/partition-core.js';
 import type { TurnResult } from '../core/turn.js';
 import type { PollSubscriptions } from '../poll-subscriptions.js';
 import { APPENDS_IN_FLIGHT, MAX_DUE_DATE_WAIT_MS } from '../limits.js';
@@ -123,6 +124,7 @@ export class Partition {
   ) {
     const { runtime, checkpoints } = options;
     this.#requests = new ClientRequests(core, runtime, options.listener, {
+      log: options.log,
       wake: () => this.#wake(),
       fail: (error) => this.#fail(error),
       isStateDamaged: () => coldEntities?.failure !== undefined,

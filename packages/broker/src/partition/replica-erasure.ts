@@ -1,6 +1,7 @@
 /** Removes deleted values from the log and the checkpoint of a replica, when the server requests an erasure pass (ADR 278). */
 import { randomBytes } from 'node:crypto';
 import { syncDirectory } from '@grevy/log';
+import { lowestStoredPosition } from '@grevy/management';
 import { DEFAULT_TENANT_ID, NO_KEY, type CommandOutcome } from '@grevy/protocol';
 import { requireSpace } from '../disk/require-space.js';
 import { PADDING_BYTES_PER_COMMAND } from '../limits.js';
@@ -42,9 +43,8 @@ export class ReplicaErasure {
         });
     this.#sealed = { pass, log };
     if (await log.compact()) return;
-    const exporter = this.replica.exporting
-      .status()
-      .exporters.find(({ isGivenUp, storedPosition }) => !isGivenUp && storedPosition < log.position);
+    const { exporters, missing = [] } = this.replica.exporting.status();
+    const exporter = [...exporters, ...missing].find((each) => lowestStoredPosition([each]) < log.position);
     const reader = exporter ? `Exporter '${exporter.id}'` : 'A replica, a backup or an unprocessed command';
     throw new Error(`${reader} still needs the log before position ${log.position}.`);
   }

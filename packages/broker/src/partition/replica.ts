@@ -56,7 +56,7 @@ export interface Replica {
   readonly isHeldUp?: boolean;
   readonly exporting: Pick<
     ExporterDirector,
-    'stopsCommands' | 'status' | 'operate' | 'resolveRefused' | 'metrics'
+    'stopsCommands' | 'status' | 'operate' | 'operateExporter' | 'setDiskFull' | 'metrics'
   >;
   /** The current checkpoint store. Installing a snapshot replaces the store. */
   readonly checkpoints: Checkpoints;

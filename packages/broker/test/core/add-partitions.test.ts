@@ -1,6 +1,6 @@
 // Partitions that are added end with the global state of the first one, whatever changes meanwhile (ADR 165).
 // GREVY_RANDOM_RUNS sets how many seeds are tried.
-import { FEATURE_LEVELS, NO_KEY, subscriptionPartition } from '@grevy/protocol';
+import { NO_KEY, subscriptionPartition } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it } from 'vitest';
 import { latestForm } from '../../../engine/src/state/latest-versions.js';
@@ -44,10 +44,10 @@ const WAITING = bpmn(`process waiting
   f1: start -> paid
   f2: paid -> alarm`);
 
-function clusterOf(partitionCount, seed = 1, featureLevel = undefined) {
+function clusterOf(partitionCount, seed = 1) {
   const random = seededRandom(seed);
   const roll = (below) => Math.floor(random() * below);
-  const cluster = new ReplicatedCluster(partitionCount, roll, featureLevel, MAX_BATCH_BYTES);
+  const cluster = new ReplicatedCluster(partitionCount, roll, undefined, MAX_BATCH_BYTES);
   const first = cluster.partition(1);
   const scaleUp = (count) => {
     cluster.openPartitionsUpTo(count);
@@ -71,7 +71,7 @@ function globalStateOf({ state }) {
       valuesOf,
     ),
     listeners: state.globalListeners.all,
-    clock: state.clock.setting,
+    clock: state.clock.value,
     featureLevel: state.featureLevel.current,
   };
 }
@@ -119,7 +119,7 @@ it.each(Array.from({ length: RUNS }, (_, index) => index + 1))(
     cluster.heal();
     cluster.pass(60_000);
 
-    expect(first.state.scaling.status.readyPartitionCount).toBe(founded + 2);
+    expect(first.state.scaling.value.readyPartitionCount).toBe(founded + 2);
     expect(first.state.pendingDistributions.size).toBe(0);
     for (const added of cluster.partitions.slice(founded)) {
       expect(globalStateOf(added)).toEqual(globalStateOf(first));
@@ -180,13 +180,13 @@ it(
     scaleUp(3);
     cluster.deliver();
     const { state } = cluster.partition(3);
-    expect([state.purges.status.purgedId, state.processDefinitions.size]).toEqual([1, 1]);
+    expect([state.purges.value.purgedId, state.processDefinitions.size]).toEqual([1, 1]);
 
     first.send('PURGE', 'PURGE', NO_KEY, {});
     cluster.deliver();
 
-    expect([state.purges.status.purgedId, state.processDefinitions.size]).toEqual([2, 0]);
-    expect(state.scaling.status.readyPartitionCount).toBe(3);
+    expect([state.purges.value.purgedId, state.processDefinitions.size]).toEqual([2, 0]);
+    expect(state.scaling.value.readyPartitionCount).toBe(3);
   },
 );
 
@@ -207,10 +207,4 @@ it('completes a batch operation on the partitions that there were at its creatio
     first.records.filter((record) => record.key === key && record.intent === 'PARTITION_COMPLETED').length;
   expect([before, after].map(completions)).toEqual([2, 3]);
   expect(cluster.partitions.map(({ state }) => state.batchOperations.table.size)).toEqual([0, 0, 0]);
-});
-
-it('is refused while a broker runs an older version', () => {
-  const { scaleUp } = clusterOf(1, 1, FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
-
-  expect(() => scaleUp(2)).toThrow('Finish the upgrade');
 });

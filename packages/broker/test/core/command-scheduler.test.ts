@@ -148,9 +148,9 @@ it.each(['a follower', 'a restart from a checkpoint'])(
         (each) => each.firstPosition + each.recordCount - 1 > replay.lastProcessedPosition,
       );
       for (const batch of kept) replay.apply(batch);
-      expect(replay.unprocessedPositions).toHaveLength(waitingCommands);
       expect(replay.lastProcessedPosition).toBe(lastProcessedPosition);
       partitions.cores[0] = partitions.lead(replay);
+      expect(partitions.cores[0].waitingCommands).toBe(waitingCommands);
     }
 
     expect(takeovers).toBeGreaterThan(5);

@@ -1,15 +1,15 @@
 // A start applies what was edited in the settings, and leaves the changes of operators alone (spec 38 §1).
-import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 const CHARGE = { jobType: 'charge', maxActive: 5, maxTimeouts: 2 };
 
-function configuredCluster(featureLevel = LATEST_FEATURE_LEVEL) {
+function configuredCluster() {
   const random = seededRandom(1);
   const roll = (below: number) => Math.floor(random() * below);
-  const cluster = new ReplicatedCluster(3, roll, featureLevel, undefined, { jobPolicies: [CHARGE] });
+  const cluster = new ReplicatedCluster(3, roll, undefined, undefined, { jobPolicies: [CHARGE] });
   onTestFinished(() => expect(cluster.partitions.flatMap(({ differences }) => differences)).toEqual([]));
   cluster.deliver();
   return {
@@ -55,14 +55,4 @@ it('brings a deleted policy back after a purge, but not after a restart', { tags
   expectPolicies(CHARGE);
   restartWith();
   expectPolicies();
-});
-
-it('waits for the end of a rolling upgrade', () => {
-  const { cluster, expectPolicies } = configuredCluster(FEATURE_LEVELS.ENGINE_OF_8_10);
-  cluster.partition(1).send('PURGE', 'PURGE', NO_KEY, {});
-  cluster.pass(2_000);
-  expect(cluster.partition(1).records.filter(({ valueType }) => valueType === 'JOB_POLICY')).toEqual([]);
-  for (const partition of cluster.partitions) partition.clusterFeatureLevel = LATEST_FEATURE_LEVEL;
-  cluster.pass(2_000);
-  expectPolicies(CHARGE);
 });

@@ -30,14 +30,10 @@ const resourceOf = (model: string) => ({
 });
 
 /** Two partitions, with instances of the listener on the second and their messages on the first. */
-function listening({
-  instances = 1,
-  seed = 1,
-  featureLevel = FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY as number,
-} = {}) {
+function listening({ instances = 1, seed = 1 } = {}) {
   const random = seededRandom(seed);
   const roll = (below: number) => Math.floor(random() * below);
-  const cluster = new ReplicatedCluster(2, roll, featureLevel);
+  const cluster = new ReplicatedCluster(2, roll);
   const [first, second] = [cluster.partition(1), cluster.partition(2)];
   first.deploy([resourceOf(LISTENER)]);
   cluster.deliver();
@@ -233,24 +229,18 @@ describe('after a partition has lost the end of its log', () => {
   });
 });
 
-describe('while a broker of the cluster has not been upgraded', () => {
-  it('nothing is written that it cannot read, and what is lost meanwhile is repeated after the upgrade', () => {
-    const { cluster, first, second, publish, broadcast, triggers } = listening({
-      featureLevel: FEATURE_LEVELS.INITIAL,
-    });
-
+describe('after an upgrade from a release without the outbox', () => {
+  it('what that release has lost is repeated', () => {
+    const { cluster, publish, broadcast, triggers } = listening();
     cluster.delaysOf = () => [];
     publish('note', { number: 1 });
     broadcast({ number: 1 });
-    expect([first.attachments, second.attachments]).toEqual([0, 0]);
+    for (const partition of cluster.partitions) partition.restartOnLogOf(FEATURE_LEVELS.INITIAL);
     cluster.heal();
-    first.clusterFeatureLevel = FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY;
     broadcast({ number: 2 });
     cluster.pass(2 * MINUTE_MS);
 
     expect(triggers('noted')).toEqual([{ number: 1 }]);
     expect(triggers('alarmed')).toEqual([{ number: 2 }, { number: 1 }]);
-    // The second partition has learnt it from the first.
-    expect(second.state.featureLevel.current).toBe(FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
   });
 });

@@ -2,7 +2,7 @@
 // leaders are lost again and again, all end. GREVY_RANDOM_RUNS sets how many are tried.
 // @module-tag long
 import { DEFAULT_LIMITS } from '@grevy/engine';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { leftovers, messagesCorrelatedTwice, violationsOf } from '@grevy/test-support/engine/nothing-twice';
 import { processArbitrary } from '@grevy/test-support/models/random-block';
@@ -20,14 +20,14 @@ it.each([
   ['with postponed commands', POSTPONING],
 ])(
   'given leaders that are lost at any moment, then followers take over and every instance ends: %s',
-  (_name, settings) => {
+  async (_name, settings) => {
     let failovers = 0;
     let notSent = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 2 }),
         processArbitrary,
-        fc.infiniteStream(fc.nat(999)),
+        fc.iterator(fc.nat(999), { minLength: Infinity }),
         (size, process, dice) => {
           const roll: Roll = (below) => (dice.next().value ?? 0) % below;
           const cluster = new ReplicatedCluster(size, roll, undefined, undefined, settings);

@@ -1,12 +1,5 @@
 // Every partition replaces the names of candidate groups by IDs, once for each task (ADR 137).
-import {
-  FEATURE_LEVELS,
-  LATEST_FEATURE_LEVEL,
-  NO_JOB_RESULT,
-  NO_KEY,
-  requiredFeatureLevel,
-  userTaskOfHeaders,
-} from '@grevy/protocol';
+import { FEATURE_LEVELS, NO_JOB_RESULT, NO_KEY, userTaskOfHeaders } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
@@ -26,12 +19,12 @@ process guarded
   t3: userTask native=true candidateGroups="=groups" taskListeners=updating:check
   f3: s3 -> t3`);
 
-function clusterOf({ featureLevel = LATEST_FEATURE_LEVEL, settings = {} } = {}) {
+function clusterOf({ settings = {} } = {}) {
   const random = seededRandom(1);
   const cluster = new ReplicatedCluster(
     2,
     (below) => Math.floor(random() * below),
-    featureLevel,
+    undefined,
     40_000,
     settings,
   );
@@ -141,13 +134,9 @@ it('keeps the names if their resolution is switched off', () => {
   expect(startTask(second, 'native', ['Sales']).groups).toEqual(['Sales']);
 });
 
-it('resolves the open tasks of an older version once, when the upgrade is complete', { tags: 'long' }, () => {
-  const { cluster, first, second, change } = clusterOf({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_9 });
-  change('CREATE', 'team', 'board');
-  // They fill several pages, and the ID that has to win is on the last one.
-  for (let index = 0; index < 12; index += 1) change('CREATE', `g${index}`, 'x'.repeat(1_000) + index);
-  change('CREATE', 'board');
-  change('CREATE', 'sales', 'Sales');
+it('resolves the open tasks of an older version once', { tags: 'long' }, () => {
+  const { cluster, first, second, change } = clusterOf();
+  // The tasks are older than the groups, so they keep the names, as all tasks of that version did.
   const given = ['Sales', 'board', 'Later'];
   const tasks = Array.from({ length: 24 }, (_, index) =>
     startTask(index < 2 ? first : second, index % 2 === 0 ? 'native' : 'job', given),
@@ -155,12 +144,13 @@ it('resolves the open tasks of an older version once, when the upgrade is comple
   const changing = [startTask(second, 'guarded', given), startTask(second, 'guarded', ['other'])];
   changing[0].update(['other']);
   changing[1].update(given);
-  first.loseLeader();
-  cluster.pass(2_000);
-  const levels = cluster.partitions.flatMap(({ records }) => records.map(requiredFeatureLevel));
-  expect(Math.max(...levels)).toBe(FEATURE_LEVELS.ENGINE_OF_8_9);
+  change('CREATE', 'team', 'board');
+  // They fill several pages, and the ID that has to win is on the last one.
+  for (let index = 0; index < 12; index += 1) change('CREATE', `g${index}`, 'x'.repeat(1_000) + index);
+  change('CREATE', 'board');
+  change('CREATE', 'sales', 'Sales');
 
-  for (const partition of cluster.partitions) partition.clusterFeatureLevel = LATEST_FEATURE_LEVEL;
+  for (const partition of cluster.partitions) partition.restartOnLogOf(FEATURE_LEVELS.ENGINE_OF_8_9);
   first.loseLeaderAfter(2);
   second.loseLeaderAfter(3);
   cluster.pass(5_000);

@@ -1,10 +1,10 @@
 // What partition 1 makes of initial data when an older version has written its identity data (ADR 145).
-import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { FEATURE_LEVELS, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { expect, it, onTestFinished } from 'vitest';
 import { ReplicatedCluster } from './replicated-cluster.js';
 
 function partitionOfOlderVersion() {
-  const partition = new ReplicatedCluster(1, () => 1, FEATURE_LEVELS.ENGINE_OF_8_9).partition(1);
+  const partition = new ReplicatedCluster(1, () => 1).partition(1);
   onTestFinished(() => expect(partition.differences).toEqual([]));
   const entryOf = (username: string) => {
     const value = VALUE_TYPES.USER.value.create({ username, passwordHash: 'hash' });
@@ -17,7 +17,7 @@ function partitionOfOlderVersion() {
   return {
     partition,
     start,
-    upgrade: () => void (partition.clusterFeatureLevel = LATEST_FEATURE_LEVEL),
+    upgrade: () => partition.restartOnLogOf(FEATURE_LEVELS.ENGINE_OF_8_9),
     remove: (username: string) => partition.send('USER', 'DELETE', NO_KEY, { username }),
     users: () =>
       [...partition.state.identities.changedAfter(NO_KEY)].map(([, { entity }]) => entity.value.username),

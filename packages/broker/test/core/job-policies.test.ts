@@ -351,7 +351,7 @@ it.each(Array.from({ length: RUNS }, (_, index) => index + 1))(
     const maxActive = 1 + (seed % 2);
     set({ maxActive, rateActivations: 3, ratePeriodMs: 1000 });
     set({ bpmnProcessId: 'b', maxActive: 1 });
-    const anyId = () => 1 + roll(Math.max(3, cluster.partition(1).state.scaling.status.readyPartitionCount));
+    const anyId = () => 1 + roll(Math.max(3, cluster.partition(1).state.scaling.value.readyPartitionCount));
     const onAnyJob = (change) => () => jobs().length > 0 && change(jobs()[roll(jobs().length)].key);
     const steps = [
       () => create(anyId(), 'a', roll(2)),

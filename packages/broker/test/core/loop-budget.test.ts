@@ -1,5 +1,5 @@
 // A model that feeds itself is stopped with an incident, and finite work of any size is not (ADR 266).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { RUNAWAY_MODELS } from '@grevy/test-support/models/model-language';
 import { describe, expect, it } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
@@ -253,16 +253,3 @@ it(
     ]).toEqual([]);
   },
 );
-
-it('gives each token an incident while a broker of 1.0 may take over', { tags: 'long' }, () => {
-  const { partitions } = run(
-    RUNAWAY_MODELS['a recursion'],
-    {},
-    { featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 },
-  );
-  const sources = partitions.records.map((each) => each.sourceRecordPosition).filter((each) => each > 0);
-
-  expect(partitions.incidents.length).toBeGreaterThan(10);
-  expect(deferredOf(partitions)).toEqual([]);
-  expect(sources).toEqual(sources.toSorted((one, other) => one - other));
-});

@@ -1,5 +1,5 @@
 // The lowest key of the configuration holds on every partition and replica, also after the setting is gone (ADR 76).
-import { counterOfKey, FEATURE_LEVELS, LATEST_FEATURE_LEVEL, NO_KEY } from '@grevy/protocol';
+import { counterOfKey, NO_KEY } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { expect, it, onTestFinished } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -11,10 +11,10 @@ const MODEL = {
   resource: Buffer.from(modelToXml('process one\n  start: startEvent')),
 };
 
-function clusterOf(lowestKeyCounter: number | undefined, featureLevel = LATEST_FEATURE_LEVEL) {
+function clusterOf(lowestKeyCounter: number | undefined) {
   const random = seededRandom(1);
   const roll = (below: number) => Math.floor(random() * below);
-  const cluster = new ReplicatedCluster(2, roll, featureLevel, undefined, { lowestKeyCounter });
+  const cluster = new ReplicatedCluster(2, roll, undefined, undefined, { lowestKeyCounter });
   onTestFinished(() => expect(cluster.partitions.flatMap(({ differences }) => differences)).toEqual([]));
   return {
     cluster,
@@ -56,16 +56,4 @@ it('outlasts the setting on partitions that have issued no key, after a purge, a
   cluster.partition(1).send('SCALE', 'SCALE_UP', NO_KEY, { partitionCount: 3 });
   cluster.deliver();
   expect(nextCounters().min).toBeGreaterThan(FLOOR);
-});
-
-it('holds during a rolling upgrade, and is written to the log only afterwards', () => {
-  const { cluster, nextCounters } = clusterOf(FLOOR, FEATURE_LEVELS.ENGINE_OF_8_9);
-  const events = () =>
-    cluster.partitions.flatMap(({ records }) => records.filter(({ intent }) => intent === 'RAISED'));
-  expect(nextCounters().min).toBeGreaterThan(FLOOR);
-  cluster.pass(2_000);
-  expect(events()).toEqual([]);
-  for (const partition of cluster.partitions) partition.clusterFeatureLevel = LATEST_FEATURE_LEVEL;
-  cluster.pass(2_000);
-  expect(events().map(({ partitionId }) => partitionId)).toEqual([1, 2]);
 });

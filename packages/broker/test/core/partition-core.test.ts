@@ -12,7 +12,8 @@ import {
   type CommandRequest,
 } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import type { CoreSettings, PartitionCore } from '../../src/core/partition-core.js';
+import type { CoreSettings } from '../../src/core/core-settings.js';
+import type { PartitionCore } from '../../src/core/partition-core.js';
 import { Replay } from '../../src/core/replay.js';
 import type { TurnResult } from '../../src/core/turn.js';
 import { MODEL } from '@grevy/test-support/broker/partition-fixture';

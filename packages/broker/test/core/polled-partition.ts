@@ -1,6 +1,6 @@
 /** The core of a partition with its batches, and a worker that polls for all variables. */
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
-import { DEFAULT_TENANT_ID, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import { DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import type { PartitionCore } from '../../src/core/partition-core.js';
 import { Replay } from '../../src/core/replay.js';
@@ -38,7 +38,7 @@ export class PolledPartition {
   core: PartitionCore;
   at = AT;
 
-  constructor(private readonly featureLevel = LATEST_FEATURE_LEVEL) {
+  constructor() {
     this.failOver();
     const resources = MODELS.map((model, index) => ({
       resourceName: `${index}.bpmn`,
@@ -55,10 +55,7 @@ export class PolledPartition {
   failOver(): void {
     const replay = newReplay();
     for (const batch of this.batches) replay.apply(batch);
-    this.core = replay.becomeLeader(
-      { flowControl: 'none', clusterFeatureLevel: () => this.featureLevel },
-      this.at,
-    );
+    this.core = replay.becomeLeader({ flowControl: 'none' }, this.at);
   }
 
   offer(valueType: string, intent: string, input: object, key = NO_KEY): void {

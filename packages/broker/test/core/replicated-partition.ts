@@ -27,6 +27,8 @@ import type { ClientPartition } from '@grevy/test-support/engine/client-cluster'
 import type { Roll } from '@grevy/test-support/engine/random-client';
 import type { Moment } from '../../src/core/moment.js';
 import type { PartitionCore } from '../../src/core/partition-core.js';
+import { encodeRecords } from '@grevy/log';
+import { olderLog } from '@grevy/test-support/engine/older-log';
 import { Replay } from '../../src/core/replay.js';
 import type { TurnResult } from '../../src/core/turn.js';
 import { TURN_MS } from '../../src/limits.js';
@@ -103,18 +105,6 @@ export class ReplicatedPartition implements ClientPartition {
     return Math.max(...this.#log.map(({ payload }) => payload.length));
   }
 
-  /** How many records of the log have an attachment. */
-  get attachments(): number {
-    let count = 0;
-    for (const reader of this.#log.map(({ payload }) => new BatchReader(payload))) {
-      while (!reader.atEnd) {
-        decodeRecord(reader);
-        if (reader.previous.attachment !== undefined) count += 1;
-      }
-    }
-    return count;
-  }
-
   /** Commands that clients have sent, each with an operation reference of its own. */
   get sentReferences(): readonly bigint[] {
     return Array.from({ length: Number(this.#lastReference) }, (_, index) => BigInt(index + 1));
@@ -169,6 +159,13 @@ export class ReplicatedPartition implements ClientPartition {
     for (const batch of this.#log) this.#follower.apply(batch);
     this.#durablePosition = this.#follower.position;
     this.loseLeader();
+  }
+
+  /** Goes on as if a release with this feature level had written the log so far. */
+  restartOnLogOf(featureLevel: number): void {
+    const payload = encodeRecords(olderLog(this.records, featureLevel));
+    this.#log.splice(0, Infinity, { firstPosition: 1, payload });
+    this.loseLogFrom(1);
   }
 
   /** The leader will be lost after so many turns. */

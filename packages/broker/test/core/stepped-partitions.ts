@@ -1,13 +1,6 @@
 // Leading cores that run one turn at a time, so that a test can act while the engine is busy. Each turn processes one command.
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
-import {
-  BatchReader,
-  decodeRecord,
-  DEFAULT_TENANT_ID,
-  LATEST_FEATURE_LEVEL,
-  NO_KEY,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { BatchReader, decodeRecord, DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Replay } from '../../src/core/replay.js';
 import { TURN_MS } from '../../src/limits.js';
@@ -31,7 +24,6 @@ export class SteppedPartitions {
     private readonly options: {
       limits?: object;
       partitionCount?: number;
-      featureLevel?: number;
       settings?: object;
     } = {},
   ) {
@@ -56,11 +48,7 @@ export class SteppedPartitions {
   }
 
   lead(replay: Replay) {
-    const clusterFeatureLevel = () => this.options.featureLevel ?? LATEST_FEATURE_LEVEL;
-    return replay.becomeLeader(
-      { flowControl: 'none', clusterFeatureLevel, ...this.options.settings },
-      this.at,
-    );
+    return replay.becomeLeader({ flowControl: 'none', ...this.options.settings }, this.at);
   }
 
   /** Replaces the leader of the first partition with one that has replayed the log. */

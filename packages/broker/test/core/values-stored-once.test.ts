@@ -1,6 +1,6 @@
 // From feature level 5 on, the log has a long value once (ADR 244).
-import { decodeRecords, encodeRecords } from '@grevy/log';
-import { FEATURE_LEVELS, JobVariableReader, type AnyRecord } from '@grevy/protocol';
+import { decodeRecords } from '@grevy/log';
+import { JobVariableReader, type AnyRecord } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { TURN_MS, TURN_WHOLE_BYTES } from '../../src/limits.js';
 import { newReplay, ORDER, PolledPartition } from './polled-partition.js';
@@ -29,17 +29,6 @@ it('stores the variables of an instance once, and once more after a failover', (
   expect(once).toBeLessThan(1.5 * ORDER_BYTES);
   expect((partition.logBytes - 2 * once) / ORDER_BYTES).toBeCloseTo(1, 1);
   expect(activationsIn(partition)).toEqual(partition.activations);
-});
-
-it('writes no reference while a broker cannot read it', () => {
-  const partition = new PolledPartition(FEATURE_LEVELS.HARDENING);
-  partition.create('order', ORDER);
-  partition.workUntilDone();
-
-  expect(partition.logBytes).toBeGreaterThan(6 * ORDER_BYTES);
-  for (const { payload } of partition.batches.slice(1)) {
-    expect(encodeRecords(decodeRecords(payload))).toEqual(payload);
-  }
 });
 
 it(

@@ -1,6 +1,6 @@
 // Whatever falls due takes effect without further input, and work that cannot take effect rests (ADR 266).
 import { modelToXml } from '@grevy/test-support/models/model-language';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { COMMANDS_PER_CHECK } from '../../src/limits.js';
 import { PolledPartition } from './polled-partition.js';
@@ -80,13 +80,13 @@ const STEPS: Record<string, (partition: ClockedPartition, amount: number) => voi
     partition.offer('MESSAGE', 'PUBLISH', { name: 'm', correlationKey: 'k', timeToLive }),
 };
 
-it('loses no wake-up, whatever happens during a pass', { tags: 'long' }, () => {
+it('loses no wake-up, whatever happens during a pass', { tags: 'long' }, async () => {
   const step = fc.tuple(
     fc.constantFrom(...Object.keys(STEPS)),
     fc.integer({ min: 1, max: 200 }),
     fc.constantFrom(1, 10, COMMANDS_PER_CHECK, 1_000),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.boolean(), fc.array(step, { minLength: 3 }), (hasTimers, steps) => {
       const partition = new ClockedPartition();
       partition.create('loop', ITEMS);

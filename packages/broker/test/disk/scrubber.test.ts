@@ -1,6 +1,6 @@
 // When a store is scrubbed, and what the log and the metrics say about it (ADR 267).
 import { VirtualRuntime } from '@grevy/runtime';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { Scrubber } from '../../src/disk/scrubber.js';
 import { FIRST_SCRUB_MS, SCRUB_PERIOD_MS, SCRUB_RETRY_MS } from '../../src/limits.js';

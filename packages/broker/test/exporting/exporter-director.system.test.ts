@@ -276,7 +276,7 @@ describe('positions', () => {
     expect((await partition.notes('old')).slice(-2)).toEqual(['open 5 after 5', '6']);
   });
 
-  test('given an exporter that is removed and added again, then its position is forgotten', async () => {
+  test('given an exporter that is removed and added again, then it continues where it was', async () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 5);
     const both = [partition.exporter('stays'), partition.exporter('goes')];
@@ -291,35 +291,43 @@ describe('positions', () => {
     await untilStatus(again, storedAt(5));
 
     expect(partition.logLines).toEqual([
-      "info io.camunda.zeebe.broker.exporter.goes The exporter 'goes' is not configured anymore. Its lastExportedPosition is removed from the state.",
+      expect.stringMatching(/^warn .*'goes' is missing from the settings/),
     ]);
     expect((await partition.notes('goes')).filter((note) => note.startsWith('open'))).toEqual([
       'open -1',
-      'open -1',
+      'open 5 after 5',
     ]);
   });
 
-  test('given that the only exporter is removed, then it can be added again after a compaction', async () => {
+  test('given that the only exporter is missing, then the log is kept until its removal is confirmed', async () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 300);
     await writeFile(join(partition.directory, 'exporters.json'), '{"a":{"position":5}}');
-    await (await partition.start([])).close();
+    const without = await partition.start([]);
+    expect(without.lowestPosition()).toBeLessThanOrEqual(5);
+    await without.operateExporter({ kind: 'remove-exporter', exporterId: 'a' });
+    await expect.poll(() => without.lowestPosition()).toBe(Infinity);
+    await without.close();
     await partition.log.trimBefore(200);
 
     await untilStatus(await partition.start([partition.exporter('a')]), storedAt(300));
 
-    expect(partition.logLines).toEqual([expect.stringContaining("'a' is not configured anymore")]);
     expect((await partition.notes('a'))[0]).toBe('open -1');
   });
 
-  test('given a position that the log no longer holds, then the start fails', async () => {
+  test('given a position that the log no longer holds, then the exporter stops until the gap is accepted', async () => {
     const partition = await exportingPartition();
     await appendRecords(partition.log, 300);
     await partition.log.trimBefore(200);
     await writeFile(join(partition.directory, 'exporters.json'), '{"a":{"position":5}}');
-    await expect(partition.start([partition.exporter('a')])).rejects.toThrow(
-      "Expected to find event with the snapshot position 5 in log stream, but nothing was found. Failed to recover 'Exporter-1'.",
-    );
+
+    const director = await partition.start([partition.exporter('a')]);
+    await untilStatus(director, ({ exporters }) => exporters[0].gapAfter === 5);
+    expect([isHealthy(director.status()), await partition.notes('a')]).toEqual([false, ['open 5']]);
+
+    await director.operateExporter({ kind: 'accept-exporter-gap', exporterId: 'a' });
+    await untilStatus(director, storedAt(300));
+    expect(await partition.notes('a')).toEqual(['open 5', ...positions(partition.log.firstPosition, 300)]);
   });
 
   test('given a position above the end of the log, then the start fails: records are lost', async () => {

@@ -97,5 +97,5 @@ test.each([
 
   await director.operate('pause-exporting');
 
-  await expect(director.resolveRefused({ exporterId: 'a' })).rejects.toThrow('The exporter has stopped.');
+  await expect(director.operateExporter({ exporterId: 'a' })).rejects.toThrow('The exporter has stopped.');
 });

@@ -167,22 +167,3 @@ it('can spare an exporter that is slow but has not failed', () => {
     ).givenUp,
   ).toEqual(['failed']);
 });
-
-it('forgets the position of an exporter that is no longer configured, and logs that', async () => {
-  const stored = new Map(['search', 'removed'].map((id) => [id, { position: 10 }]));
-  const [store, log] = [{ load: async () => stored, save: vi.fn() }, vi.fn()];
-  const progress = new ExporterProgress(vi.fn());
-  const loop = {
-    id: 'search',
-    progress,
-    restore: (entry) => progress.restore(entry),
-    positionToStore: () => progress.effective,
-  };
-
-  await new PositionKeeper({ loops: [loop], store, log, onAttempt() {} }).restore(10);
-
-  expect(store.save.mock.calls).toEqual([[new Map([['search', { position: 10 }]])]]);
-  expect(JSON.stringify(log.mock.calls).match(/'\w+' is not configured/g)).toEqual([
-    "'removed' is not configured",
-  ]);
-});

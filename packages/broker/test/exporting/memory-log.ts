@@ -8,7 +8,7 @@ export class MemoryLog {
   readonly #leadership = this.#log.lead(this.#log.end);
   readonly exported = {
     kind: 'shared',
-    openSource: followedRecords(this.#log, 0),
+    openSource: followedRecords(this.#log),
     positions: new MemoryPositionStore(),
     isInMemory: true,
   } as const;

@@ -1,15 +1,14 @@
 // The file with the positions of the exporters. Damage must never pass for a position, or for an exporter that has none yet.
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
-import { expect, it, vi } from 'vitest';
-import { forgetPositions } from '../../src/exporting/position-keeper.js';
+import { expect, it } from 'vitest';
 import { positionsOf, positionsText, positionStoreIn } from '../../src/exporting/position-store.js';
 
 const FULL = {
   position: 9,
   metadata: Buffer.of(0, 255),
   deliveredPosition: 8,
+  isReleased: true,
+  isNamedByUser: true,
   basePosition: 3,
   jobsBasePosition: 4,
   unresolvedRecords: 2,
@@ -58,16 +57,4 @@ it.each([
 it('takes a missing file for no positions, but not a file that cannot be read', async () => {
   expect(await positionStoreIn(directoryWith()).load()).toEqual(new Map());
   await expect(positionStoreIn(directoryWith({ 'exporters.json/x': '' })).load()).rejects.toThrow('EISDIR');
-});
-
-it.each([
-  [TEXT, '{}\n', ['search', 'new']],
-  ['{ }', '{ }', []],
-])('forgets all positions when no exporter is left, and logs each (%#)', async (before, after, ids) => {
-  const [directory, log] = [directoryWith({ 'exporters.json': before }), vi.fn()];
-  await forgetPositions(positionStoreIn(directory), log);
-  expect(readFileSync(join(directory, 'exporters.json'), 'utf8')).toBe(after);
-  expect(
-    log.mock.calls.map((call) => /'(\w+)' is not configured anymore/.exec(JSON.stringify(call))[1]),
-  ).toEqual(ids);
 });

@@ -84,7 +84,11 @@ export class SimulatedExporting {
   }
 
   async retryRefused(exporterId: string, lines: readonly string[]): Promise<void> {
-    await this.#exporting?.resolveRefused({ kind: 'retry-refused-records', exporterId, lines });
+    await this.#exporting?.operateExporter({ kind: 'retry-refused-records', exporterId, lines });
+  }
+
+  async acceptGap(exporterId: string): Promise<void> {
+    await this.#exporting?.operateExporter({ kind: 'accept-exporter-gap', exporterId });
   }
 
   /** Lets so much time pass, with all that is done in it. */

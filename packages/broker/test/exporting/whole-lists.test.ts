@@ -1,19 +1,15 @@
 // Exporters get whole values of the output collections that the log has item by item (ADR 244).
 import { encodeRecords } from '@grevy/log';
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { expect, it } from 'vitest';
-import { completeItems, startLongLoop } from '@grevy/test-support/engine/long-loop';
+import { completeItems, listsAfter, startLongLoop } from '@grevy/test-support/engine/long-loop';
 import { SimulatedExporting } from './simulated-exporting.js';
 
 const ITEMS = 110;
 
-function recordsAt(featureLevel: number) {
-  const driver = startLongLoop(ITEMS, { featureLevel });
-  completeItems(driver, ITEMS);
-  return driver.records;
-}
-
-const records = recordsAt(FEATURE_LEVELS.ENGINE_OF_8_9);
+const loop = startLongLoop(ITEMS);
+const lists = listsAfter(completeItems(loop, ITEMS));
+const { records } = loop;
 const base = records.find(({ intent }) => intent === 'LIST_UPDATED');
 const middle = records.filter(({ intent }) => intent === 'ITEM_UPDATED')[ITEMS / 2].position;
 
@@ -55,11 +51,10 @@ it(
     await appendUpTo(exporting, records.length);
     const after = await exportVariables(exporting);
 
-    const summary = ({ intent, value }) => [intent, value.name, value.value];
-    const whole = recordsAt(FEATURE_LEVELS.EXACTLY_ONCE_DELIVERY);
-    expect([...before, ...after].map(summary)).toEqual(
-      whole.filter(({ valueType }) => valueType === 'VARIABLE').map(summary),
-    );
+    const exported = [...before, ...after];
+    const results = exported.filter(({ intent, value }) => intent === 'UPDATED' && value.name === 'results');
+    expect(results.map(({ value }) => JSON.parse(value.value))).toEqual(lists);
+    expect(exported).toHaveLength(records.filter(({ valueType }) => valueType === 'VARIABLE').length);
     expect(Object.keys(before.at(-1).value)).toEqual(Object.keys(before[0].value));
     expect(exporting.logLines).toEqual([]);
   },
@@ -90,7 +85,7 @@ it(
   'needs no record before a compaction point, and still gives every update of an open list',
   { tags: 'long' },
   async () => {
-    const driver = startLongLoop(ITEMS, { featureLevel: FEATURE_LEVELS.GREVY_1_1 });
+    const driver = startLongLoop(ITEMS);
     const exporting = new SimulatedExporting();
     const exportRest = () =>
       appendUpTo(exporting, driver.records.length, driver.records).then(() => exportVariables(exporting));

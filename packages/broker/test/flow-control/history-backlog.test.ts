@@ -1,5 +1,5 @@
 // A lasting bulk load runs at the pace of the history, and nothing else waits for the history (spec 15 §7).
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { propertyTest, tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { HistoryBacklog } from '../../src/flow-control/history-backlog.js';
@@ -142,7 +142,7 @@ test('a burst after a bulk load is accepted again', () => {
   expect(withBurst(5_000).accepted - withBurst(0).accepted).toBe(5_000);
 });
 
-propertyTest('no sequence of readings breaks an invariant', { quick: 10, full: 100 }, (numRuns) => {
+propertyTest('no sequence of readings breaks an invariant', { quick: 10, full: 100 }, async (numRuns) => {
   const step = fc.record({
     elapsedMs: fc.constantFrom(-5, 0, 1, 200, 1_000, 12_000),
     progress: fc.constantFrom(0, 0, 1, 500, 30_000, 30_000, -100, 3e9, undefined),
@@ -150,7 +150,7 @@ propertyTest('no sequence of readings breaks an invariant', { quick: 10, full: 1
     cause: fc.constantFrom('start', 'loop', 'other'),
   });
   let congestedSteps = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(step, { size: 'large' }),
       fc.integer({ min: 1, max: 24 }),

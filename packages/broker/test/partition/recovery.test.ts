@@ -6,7 +6,7 @@ import { EMPTY_ATTACHMENT, Engine, EngineState } from '@grevy/engine';
 import { VolatileLog } from '@grevy/log';
 import { BatchWriter, encodeRecord, LATEST_FEATURE_LEVEL, NO_KEY } from '@grevy/protocol';
 import { CheckpointStore } from '@grevy/store';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { settled } from '@grevy/test-support/broker/manual-clock';
 import { HeldLog, PartitionFixture } from '@grevy/test-support/broker/partition-fixture';
@@ -41,7 +41,7 @@ describe('recovery of a partition', () => {
         maxLength: 30,
       });
       await fc.assert(
-        fc.asyncProperty(steps, async (script) => {
+        fc.property(steps, async (script) => {
           const path = mkdtempSync(join(directory, 'run-'));
           const log = new VolatileLog({ partitionId: 1 });
           let checkpoints = CheckpointStore.open(path);

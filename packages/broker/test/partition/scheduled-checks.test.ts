@@ -8,6 +8,8 @@ import {
   type CommandRequest,
   type JsonDocument,
 } from '@grevy/protocol';
+import { encodeRecords, LOG_START, VolatileLog } from '@grevy/log';
+import { olderLog } from '@grevy/test-support/engine/older-log';
 import { describe, expect, it } from 'vitest';
 import { until } from '@grevy/test-support/waiting/until';
 import {
@@ -66,9 +68,6 @@ const MODEL = `<?xml version="1.0" encoding="UTF-8"?>
 /** More than a check writes at a time, twice. */
 const MANY = 2 * COMMANDS_PER_CHECK + 1;
 
-/** The check repeats commands between partitions only until the outbox does, from feature level 2 on. */
-const BEFORE_THE_OUTBOX = { partitionCount: 2, clusterFeatureLevel: () => FEATURE_LEVELS.INITIAL };
-
 async function opened(options: FixtureOptions = {}): Promise<PartitionFixture> {
   const fixture = await PartitionFixture.open(options);
   const resources = [{ resourceName: 'waits.bpmn', resource: new TextEncoder().encode(MODEL) }];
@@ -99,10 +98,6 @@ async function positionsOf(fixture: PartitionFixture, intent: AnyRecord['intent'
 /** What was sent to the other side of a message subscription. */
 function ofSubscriptions({ sent }: PartitionFixture): readonly CommandRequest[] {
   return sent.filter(({ valueType }) => valueType.endsWith('MESSAGE_SUBSCRIPTION'));
-}
-
-function messageKeyOf({ value }: CommandRequest): unknown {
-  return 'messageKey' in value ? value.messageKey : undefined;
 }
 
 describe('the check of timers', () => {
@@ -253,68 +248,22 @@ describe('the check of idempotency keys', () => {
 });
 
 describe('the check of message subscriptions', () => {
-  it('given no answer from the other partition, then the command is sent again and again', async () => {
-    const fixture = await opened(BEFORE_THE_OUTBOX);
-    const sentCreates = () => ofSubscriptions(fixture);
-    await start(fixture, 'waits-for-message', '{"order":"a"}');
+  it('given a command that a release without the outbox has sent, then it is sent again and again', async () => {
+    const older = await opened({ partitionCount: 2 });
+    await start(older, 'waits-for-message', '{"order":"a"}');
+    const records = olderLog(await older.records(), FEATURE_LEVELS.INITIAL);
+    const log = new VolatileLog({ partitionId: 1 });
+    const { writer } = await log.lead(LOG_START, { nodeId: 0, member: 'older', version: '8.3.13' }, 1_000);
+    await writer.append({ firstPosition: 1, recordCount: records.length, payload: encodeRecords(records) });
+    const fixture = await PartitionFixture.open({ partitionCount: 2, log });
     await settled();
-    expect(sentCreates()).toHaveLength(1);
 
     await fixture.clock.advance(29_000);
-    expect(sentCreates()).toHaveLength(1);
+    expect(ofSubscriptions(fixture)).toEqual([]);
     await fixture.clock.advance(2_000);
-    expect(sentCreates()).toHaveLength(2);
+    expect(ofSubscriptions(fixture).map(({ intent }) => intent)).toEqual(['CREATE']);
     await fixture.clock.advance(30_000);
-    expect(sentCreates()).toHaveLength(3);
-    expect(sentCreates()[2]).toEqual(sentCreates()[0]);
-  });
-
-  it('given a command that was sent just before the check, then it is sent again by the next one', async () => {
-    const fixture = await opened(BEFORE_THE_OUTBOX);
-    await fixture.clock.advance(25_000);
-    await start(fixture, 'waits-for-message', '{"order":"a"}');
-    await fixture.clock.advance(30_000);
-    expect(ofSubscriptions(fixture)).toHaveLength(1);
-
-    await fixture.clock.advance(10_000);
-    expect(ofSubscriptions(fixture)).toHaveLength(2);
-  });
-
-  it('given a message that is sent to an element after another one, then the check does not take one for the other', async () => {
-    const fixture = await opened(BEFORE_THE_OUTBOX);
-    const element = {
-      processInstanceKey: makeKey(2, 1),
-      elementInstanceKey: makeKey(2, 2),
-      messageName: 'paid',
-    };
-    const subscription = { ...element, bpmnProcessId: 'p', correlationKey: 'b', interrupting: false };
-    void fixture.send('MESSAGE_SUBSCRIPTION', 'CREATE', NO_KEY, subscription);
-    await publish(fixture, 'b', 600_000);
-    await publish(fixture, 'b', 600_000);
-    await fixture.clock.advance(29_000);
-    // The element has got the first message, so it is sent the second one.
-    void fixture.send('MESSAGE_SUBSCRIPTION', 'CORRELATE', NO_KEY, { ...element, bpmnProcessId: 'p' });
-    await settled();
-    await fixture.clock.advance(2_000);
-
-    const messages = ofSubscriptions(fixture)
-      .filter(({ intent }) => intent === 'CORRELATE')
-      .map(messageKeyOf);
-    expect(messages).toHaveLength(2);
-    expect(new Set(messages).size).toBe(2);
-  });
-
-  it('given a restart, then what is not answered counts as sent then', async () => {
-    const first = await opened(BEFORE_THE_OUTBOX);
-    await start(first, 'waits-for-message', '{"order":"a"}');
-    await settled();
-    const again = await PartitionFixture.open({ ...BEFORE_THE_OUTBOX, log: first.log });
-    await settled();
-    await again.clock.advance(29_000);
-    expect(ofSubscriptions(again)).toEqual([]);
-
-    await again.clock.advance(2_000);
-    expect(ofSubscriptions(again).map(({ intent }) => intent)).toEqual(['CREATE']);
+    expect(ofSubscriptions(fixture).map(({ intent }) => intent)).toEqual(['CREATE', 'CREATE']);
   });
 
   it('given an answer, then nothing is sent again', async () => {

@@ -7,7 +7,7 @@ import {
   type ReadContract,
 } from '@grevy/gateway/model-check/contract/read-contract';
 import type { CheckedFile } from '@grevy/gateway/model-check/finding';
-import type { LocalFile } from '@grevy/gateway/model-check/read-models';
+import type { FileSet, LocalFile } from '@grevy/gateway/model-check/read-models';
 import { checkReport, type CheckReport } from '@grevy/gateway/model-check/report';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { resolve } from 'node:path';
@@ -33,7 +33,10 @@ function withoutContract(paths: readonly string[], contract: ReadContract): read
   return distinctPaths(paths).filter((path) => file === undefined || resolve(path) !== resolve(file));
 }
 
-export async function checkFiles(paths: readonly string[]): Promise<CheckedFiles> {
+export async function checkFiles(
+  paths: readonly string[],
+  set: FileSet = 'deployment',
+): Promise<CheckedFiles> {
   const files: LocalFile[] = [];
   const unreadable: CheckedFile[] = [];
   const contract = await readContract(paths);
@@ -45,6 +48,6 @@ export async function checkFiles(paths: readonly string[]): Promise<CheckedFiles
       unreadable.push({ file: path, findings: [{ kind: 'unreadable', message }] });
     }
   }
-  const checked = checkModels(files, feelRuntime(undefined), contract);
+  const checked = checkModels(files, feelRuntime(undefined), contract, set);
   return { files, report: checkReport([...checked, ...unreadable]) };
 }

@@ -19,13 +19,21 @@ export async function readProject(given: readonly string[], consequence: string)
   const paths = distinctPaths(await findModelFiles(...(await orDefaultFolder(given)))).toSorted();
   const files: LocalFile[] = [];
   for (const path of paths) for (const file of await readModelFiles(path)) files.push({ ...file, path });
-  const models = readModels(files, feelRuntime(undefined));
+  return projectOf(files, consequence);
+}
+
+/** Works like `readProject` for files that have been read, in the order of their paths. */
+export async function projectOf(files: readonly LocalFile[], consequence: string): Promise<ModelData> {
+  const paths = files.map(({ path }) => path);
+  const models = readModels(files, feelRuntime(undefined), 'project');
   const { contract, problems } = await readContract(paths);
   if (
     problems.length > 0 ||
     models.some((model) => model.resource === undefined || model.problems.length > 0)
   ) {
-    const errors = (await checkFiles(paths)).report.findings.filter(({ severity }) => severity === 'error');
+    const errors = (await checkFiles(paths, 'project')).report.findings.filter(
+      ({ severity }) => severity === 'error',
+    );
     throw new CommandFailure(
       joinLines([`${consequence}, because the models have errors:`, ...errors.map(formatFinding)]),
     );

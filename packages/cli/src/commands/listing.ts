@@ -1,7 +1,7 @@
 /** The parts that all listings share: one search, a table that fits the terminal, and a note on the rows that are not shown. */
 import type { Items, SearchPage } from '@grevy/api';
 import type { Filter } from '@grevy/api/search';
-import { type RestClient, RestFailure } from '../rest/rest-client.js';
+import type { RestClient } from '../rest/rest-client.js';
 import { DEFAULT_LISTED_ROWS, MAX_LISTED_ROWS } from '../limits.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatDate } from '../terminal/format-date.js';
@@ -16,9 +16,7 @@ export interface ListingOptions extends OutputOptions {
 export interface Listing<Row> {
   /** The path of the search, below `/v2`. */
   readonly path: string;
-  /**
-   * Query parameters that only reduce the server's work. If an older server rejects them, the request is repeated without them.
-   */
+  /** Query parameters that only reduce the server's work. */
   readonly bounds?: string;
   readonly filter: Filter;
   readonly sort: readonly { readonly field: string; readonly order: 'ASC' | 'DESC' }[];
@@ -37,11 +35,8 @@ export async function printListing<Row>(
   options: ListingOptions,
 ): Promise<void> {
   const page = { limit: limitOf(options.limit) };
-  const search = (query = '') => rest.send<SearchPage<Row>>('POST', path + query, { filter, sort, page });
-  const found = await search(bounds && `?${bounds}`).catch((error: unknown) => {
-    if (bounds !== undefined && error instanceof RestFailure && error.status === 400) return search();
-    throw error;
-  });
+  const query = bounds === undefined ? '' : `?${bounds}`;
+  const found = await rest.send<SearchPage<Row>>('POST', path + query, { filter, sort, page });
   if (options.json !== true) await prepare?.(found.items);
   printRows(found, plural, columns, options, format);
   if (found.items.length === 0 && options.json !== true) await noteProcessSpelling(rest, filter);

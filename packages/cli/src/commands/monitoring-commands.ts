@@ -1,36 +1,35 @@
 /** Defines the commands that monitor and operate processes through the REST API `/v2`. */
 import { INCIDENT_TERMS, INSTANCE_TERMS, JOB_TERMS, searchHelp, type Terms } from '@grevy/api/search';
 import { Option, type Command } from 'commander';
-import { onRest, restAction } from '../rest/rest-action.js';
+import { restAction } from '../rest/rest-action.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import { repeated } from '../terminal/repeated-option.js';
-import { jobCommands } from './jobs/job-commands.js';
-import type { SuspensionOptions } from './instances/suspend.js';
-import { addEditOptions, setVariablesCommand } from './variables/variable-commands.js';
+import { addJobCommands } from './jobs/job-commands.js';
+import { addEditOptions, addSetVariablesCommand } from './variables/variable-commands.js';
 
 export function addMonitoringCommands(program: Command): void {
-  const problems = program
+  const first = program.commands.length;
+  program
     .command('problems')
     .summary('Show what needs attention')
     .description(
       'Show incidents by cause, failing jobs and the other problems. Fails if a kind could not be checked.',
     )
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./incidents/problems.js')).listProblems));
-  const processes = listing(program, 'processes', 'Show processes and their running instances')
+  listing(program, 'processes', 'Show processes and their running instances')
     .description(
       'Show the latest version of each process, or all versions of one, and how many instances run',
     )
     .argument('[process]', 'id of a process')
     .action(restAction(async () => (await import('./deployments/processes.js')).processes));
-  const instances = searching(program, 'instances', 'Show process instances', INSTANCE_TERMS)
+  searching(program, 'instances', 'Show process instances', INSTANCE_TERMS)
     .option(
       '--sort <column>',
       'started, ended, key, process or businessId, also with :desc (default started:desc)',
     )
     .option('--columns <variables>', 'also show these variables, such as total,customer.city')
     .action(restAction(async () => (await import('./instances/instances.js')).instances));
-  const instance = program
+  program
     .command('instance')
     .summary('Show what has happened in an instance, and what it waits for')
     .description(
@@ -40,16 +39,15 @@ export function addMonitoringCommands(program: Command): void {
     .option('--watch', 'keep showing it until it ends')
     .option('--limit <number>', 'show so many of the latest events (default 100)')
     .option('--all-steps', 'also show script tasks, gateways and each failed attempt')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/instance.js')).instance));
-  const incidents = searching(program, 'incidents', 'Show incidents and their causes', INCIDENT_TERMS)
+  searching(program, 'incidents', 'Show incidents and their causes', INCIDENT_TERMS)
     .option('--by-cause', 'show one row for all incidents with the same cause')
     .addOption(new Option('--trace', 'show whole messages with their stack traces').conflicts('byCause'))
     .action(restAction(async () => (await import('./incidents/incidents.js')).incidents));
-  const jobs = searching(program, 'jobs', 'Show jobs and their workers', JOB_TERMS).action(
+  searching(program, 'jobs', 'Show jobs and their workers', JOB_TERMS).action(
     restAction(async () => (await import('./jobs/jobs.js')).jobs),
   );
-  const messages = program
+  program
     .command('messages')
     .summary('Show why a message has not arrived')
     .description(
@@ -69,41 +67,39 @@ export function addMonitoringCommands(program: Command): void {
     .option('--limit <number>', 'rows of each table (default 50)')
     .option('--json', 'print the JSON response of the REST API')
     .action(restAction(async () => (await import('./events/messages.js')).messages));
-  const audit = listing(program, 'audit', 'Show who has changed what, or has tried to')
+  listing(program, 'audit', 'Show who has changed what, or has tried to')
     .option('--actor <name>', 'only the entries of this user or client')
     .option('--failed', 'only changes that were rejected or have failed')
     .option('--process <id>', 'only those of this process')
     .option('--instance <key>', 'only those of this process instance')
     .action(restAction(async () => (await import('./history/audit.js')).audit));
-  const tasks = taskCommands(program);
-  const resolve = changing(program, 'resolve', 'Resolve incidents')
+  addTaskCommands(program);
+  changing(program, 'resolve', 'Resolve incidents')
     .description(
       'Resolve incidents: those of an instance, or all that a search finds. Failed jobs are retried.',
     )
     .action(restAction(async () => (await import('./incidents/resolve.js')).resolve));
-  const retry = changing(program, 'retry', 'Retry failed jobs')
+  changing(program, 'retry', 'Retry failed jobs')
     .description('Retry failed jobs: those of an instance, or all that a search finds')
     .option('--retries <number>', 'retries for each job (default 1)')
     .action(restAction(async () => (await import('./incidents/resolve.js')).retry));
-  const move = program
+  program
     .command('move')
     .summary('Move tokens of a process instance')
     .description('End an element of a process instance, and start another in its place')
     .argument('<key>', 'key of the process instance')
     .argument('<from>', 'id of the element to end, or the key of one element instance')
     .argument('<to>', 'id of the element to start')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/move.js')).move));
-  const modify = program
+  program
     .command('modify')
     .summary('Add and end tokens of a process instance')
     .description('Start some elements of a process instance and end others, all in one step')
     .argument('<key>', 'key of the process instance')
     .option('--activate <id>', 'add a token at this element; repeat it for several', repeated)
     .option('--terminate <id>', 'end the tokens at this element; repeat it for several', repeated)
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/modify.js')).modify));
-  const migrate = program
+  program
     .command('migrate')
     .summary('Migrate process instances to another version')
     .description(
@@ -140,10 +136,13 @@ export function addMonitoringCommands(program: Command): void {
       'give the open tasks of this user task the people, dates, headers and inputs that the target has changed; repeat it for several',
       repeated,
     )
-    .option('--strict', 'migrate nothing, and fail, if the dry run finds a rejection or a conflict')
+    .option(
+      '--strict',
+      'migrate nothing, and fail, if the dry run finds a rejection or any conflict, also a harmless one',
+    )
     .option(
       '--accept <id>',
-      'let --strict pass the conflict with this id, which the dry run prints in brackets; repeat it for several',
+      'migrate in spite of the conflict with this id, which the dry run prints in brackets; repeat it for several',
       repeated,
     )
     .option(
@@ -155,30 +154,15 @@ export function addMonitoringCommands(program: Command): void {
       'only say how many instances would move, why the others would not, and which conflicts they have',
     )
     .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/migrate.js')).migrate));
-  for (const command of [
-    problems,
-    processes,
-    instances,
-    instance,
-    incidents,
-    jobs,
-    messages,
-    audit,
-    ...tasks,
-    resolve,
-    retry,
-    move,
-    modify,
-    migrate,
-    setVariablesCommand(program),
-    ...jobCommands(program),
-    ...suspensionCommands(program),
-    restartCommand(program),
-    eraseCommand(program),
-    waitCommand(program),
-  ]) {
+  addSetVariablesCommand(program);
+  addJobCommands(program);
+  addSuspensionCommands(program);
+  addRestartCommand(program);
+  addEraseCommand(program);
+  addWaitCommand(program);
+  for (const command of program.commands.slice(first).flatMap((each) => [each, ...each.commands])) {
+    if (!command.options.some(({ long }) => long === '--json')) command.option('--json', 'print JSON');
     addServerFlags(command);
     // Options that follow a subcommand must be parsed by that subcommand. This matters for `resolve`, which has a subcommand from
     // zbctl.
@@ -186,8 +170,8 @@ export function addMonitoringCommands(program: Command): void {
   }
 }
 
-function waitCommand(program: Command): Command {
-  return program
+function addWaitCommand(program: Command): void {
+  program
     .command('wait')
     .summary('Wait for the next step of a process instance')
     .description(
@@ -203,8 +187,8 @@ function waitCommand(program: Command): Command {
     .action(restAction(async () => (await import('./instances/wait.js')).wait));
 }
 
-function restartCommand(program: Command): Command {
-  return program
+function addRestartCommand(program: Command): void {
+  program
     .command('restart')
     .summary('Start canceled process instances again')
     .description(
@@ -226,12 +210,11 @@ function restartCommand(program: Command): Command {
     )
     .option('--dry-run', 'only show where the instances would continue, and what would differ')
     .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/restart.js')).restart));
 }
 
-function eraseCommand(program: Command): Command {
-  return program
+function addEraseCommand(program: Command): void {
+  program
     .command('erase')
     .summary('Erase finished cases with their messages and documents')
     .description(
@@ -245,12 +228,11 @@ function eraseCommand(program: Command): Command {
     .option('--max-cases <number>', 'erase nothing if more finished cases match')
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./history/erase.js')).erase));
 }
 
 /** Defines `grevy suspend` and `grevy resume`. */
-function suspensionCommands(program: Command): readonly Command[] {
+function addSuspensionCommands(program: Command): void {
   const commands = [
     [
       'suspend',
@@ -263,7 +245,7 @@ function suspensionCommands(program: Command): readonly Command[] {
       'Resume a suspended process instance, or all suspended ones that a search finds',
     ],
   ] as const;
-  return commands.map(([name, summary, description]) =>
+  for (const [name, summary, description] of commands)
     program
       .command(name)
       .summary(summary)
@@ -272,16 +254,13 @@ function suspensionCommands(program: Command): readonly Command[] {
       .option('--with-called', `also ${name} the instances that it has called, directly or not`)
       .option('--dry-run', 'only show what would be done')
       .option('--yes', 'do not ask for confirmation')
-      .option('--json', 'print JSON')
-      .action(async (words: readonly string[], options: SuspensionOptions, self: Command) => {
-        const command = await import('./instances/suspend.js');
-        await onRest(self, (rest) => command.changeSuspension(name, words, rest, options));
-      }),
-  );
+      .action(
+        restAction(async () => (await import('./instances/suspend.js')).changeSuspension.bind(null, name)),
+      );
 }
 
 /** Defines `grevy tasks` and its subcommands. */
-function taskCommands(program: Command): readonly Command[] {
+function addTaskCommands(program: Command): void {
   const tasks = listing(program, 'tasks', 'Show, claim and complete user tasks')
     .description('Show the open user tasks, the most urgent first')
     .option('--assignee <name>', 'only those of this person')
@@ -290,22 +269,19 @@ function taskCommands(program: Command): readonly Command[] {
     .option('--process <id>', 'only those of this process')
     .option('--business-id <id>', 'only those with this business id')
     .action(restAction(async () => (await import('./instances/tasks.js')).tasks));
-  const claim = tasks
+  tasks
     .command('claim')
     .description('Assign a user task to a person, unless somebody else has it')
     .argument('<key>', 'key of the task')
     .argument('<assignee>', 'name of the person')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/tasks.js')).claimTask));
-  const complete = tasks
+  tasks
     .command('complete')
     .description('Complete a user task')
     .argument('<key>', 'key of the task')
     .option('--variables <json>', 'its result: a JSON object, @FILE, or -')
     .option('--action <word>', 'what was done, such as approve; listeners and the audit log see it')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./instances/tasks.js')).completeTask));
-  return [tasks, claim, complete];
 }
 
 function changing(program: Command, name: string, summary: string): Command {
@@ -317,8 +293,7 @@ function changing(program: Command, name: string, summary: string): Command {
     .option('--refresh <name>', 'compute this input or loop item again; can be repeated', repeated)
     .option('--force', 'apply a correction that was rejected as a likely mistake')
     .option('--dry-run', 'only show what would change, and the inputs that the failed steps would get')
-    .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON');
+    .option('--yes', 'do not ask for confirmation');
 }
 
 function listing(program: Command, name: string, summary: string): Command {

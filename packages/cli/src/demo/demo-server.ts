@@ -34,7 +34,7 @@ export async function startDemoServer({ port = 0, restPort }: DemoPorts): Promis
     return await startServer({ ...settings, rest, logger });
   } catch (error) {
     const { message } = reportOf(error);
-    const advice = /EADDRINUSE|EACCES|Cannot listen/.test(message)
+    const advice = /EADDRINUSE|EACCES/.test(message)
       ? '\nWithout --port and --rest-port, the demo finds free ports.'
       : '';
     throw new CommandFailure(message + advice, { cause: error });

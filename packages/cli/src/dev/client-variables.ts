@@ -1,7 +1,7 @@
 /**
- * The environment variables that point each supported client library to the server of `grevy dev`. Every variable is set, so that
- * none can come from the application's `.env` file. That file might name a shared server, from which the application would then
- * take real jobs.
+ * The environment variables that point each supported client library to a server, for `grevy dev` and `grevy env`. Every variable
+ * is set, so that none can come from the shell or the application's `.env` file. Those might name a shared server, from which the
+ * application would then take real jobs.
  */
 import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
 import type { Server } from '@grevy/server';

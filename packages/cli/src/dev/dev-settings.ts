@@ -1,6 +1,6 @@
 /** Loads the project's settings for a local server, and generates passwords for its initial users. */
 import { readSettingsFile } from '@grevy/configuration';
-import { configurationFile, type LoadedConfiguration } from '@grevy/server/configuration';
+import { configurationFiles, type LoadedConfiguration } from '@grevy/server/configuration';
 import { randomBytes } from 'node:crypto';
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { configured } from '../commands/server/start.js';
@@ -55,7 +55,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
         ...shellEnvironment(),
       },
     );
-  const candidates = newPasswords(configurationFile(options.config, environment));
+  const candidates = newPasswords(configurationFiles(options.config, environment));
   const { users = [], memberships = [] } =
     load(candidates).server.gateway?.settings?.identityData?.initialData ?? {};
   // Save only the passwords that were generated for users. A generated value is useless for other passwords, such as that of a
@@ -103,7 +103,7 @@ export function loadDevSettings(options: DevOptions): DevSettings {
 
 /** The files whose change restarts the server. */
 export function settingsFiles({ config }: DevOptions): readonly string[] {
-  return ENV_FILES.concat(configurationFile(config, new EnvFiles().addedTo(shellEnvironment())) ?? []);
+  return ENV_FILES.concat(configurationFiles(config, new EnvFiles().addedTo(shellEnvironment())));
 }
 
 /**
@@ -123,8 +123,8 @@ function credentialsOf(user: User | undefined): NodeJS.ProcessEnv | undefined {
   return user && { CAMUNDA_BASIC_AUTH_USERNAME: user.username, CAMUNDA_BASIC_AUTH_PASSWORD: user.password };
 }
 
-function newPasswords(settingsFile: string | undefined): Readonly<Record<string, string>> {
-  const text = settingsFile === undefined ? '' : readSettingsFile(settingsFile);
+function newPasswords(files: readonly string[]): Readonly<Record<string, string>> {
+  const text = files.map(readSettingsFile).join('\n');
   return Object.fromEntries(
     [...text.matchAll(PASSWORD_PLACEHOLDER)].map(([, name = '']) => [
       name,

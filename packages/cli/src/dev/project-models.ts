@@ -5,8 +5,9 @@ import type { DeploymentValue } from '@grevy/protocol';
 import type { DevelopmentServer } from '@grevy/server/development';
 import { existsSync } from 'node:fs';
 import { checkFiles } from '../check/check-files.js';
+import { projectOf } from '../check/read-project.js';
 import { formatFinding } from '../check/report.js';
-import { types } from '../commands/models/types.js';
+import { writeTypes } from '../commands/models/types.js';
 import { formatReleaseFindings, releaseFindings } from '../release/release-report.js';
 import { counted } from '../terminal/counted.js';
 import { printError, printLine } from './dev-output.js';
@@ -36,7 +37,9 @@ export class ProjectModels {
     this.#deployed = versions;
     if (this.#typesFile === undefined || !existsSync(this.#typesFile))
       this.#typesFile = await findTypesFile();
-    if (this.#typesFile !== undefined) await types(this.paths, { out: this.#typesFile });
+    const out = this.#typesFile;
+    const sorted = files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
+    if (out !== undefined) await writeTypes(await projectOf(sorted, `${out} was not changed`), { out });
   }
 }
 

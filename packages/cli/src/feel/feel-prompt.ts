@@ -46,6 +46,8 @@ export async function feelPrompt(
   });
   let history: readonly string[] = [];
   prompt.on('history', (lines: string[]) => (history = [...lines]));
+  let isClosed = false;
+  prompt.once('close', () => (isClosed = true));
   process.stdout.write('FEEL. Type .help for help, Ctrl-D to leave.\n');
   prompt.prompt();
   for await (const line of prompt) {
@@ -59,7 +61,9 @@ export async function feelPrompt(
       const value = evaluateLine(expression, lookupAll, runtime());
       if (name !== undefined && value !== undefined) variables.set(name, value);
     }
-    prompt.prompt();
+    // Pasted lines can still be waiting when the input has ended, and a closed interface cannot prompt.
+    if (isClosed) process.stdout.write(prompt.getPrompt());
+    else prompt.prompt();
   }
   prompt.close();
   await writeHistory(historyFile, history);

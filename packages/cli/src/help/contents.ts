@@ -4,14 +4,14 @@ export type Headings = Readonly<Record<string, string>>;
 
 /** The commands that new users need most, which `grevy --help` shows. */
 export const FIRST_COMMANDS: Headings = {
-  Run: 'start dev demo status',
+  Run: 'start dev demo env status',
   Build: 'init check preview feel deploy create publish',
   Look: 'problems processes instances instance incidents jobs tasks messages',
   Repair: 'retry resolve set-variables cancel migrate',
 };
 
 export const ALL_COMMANDS: Headings = {
-  'Run servers': 'start dev demo gateway connectors config status cluster notifications postgresql',
+  'Run servers': 'start dev demo env gateway connectors config status cluster nats notifications postgresql',
   'Build a project': 'init example check layout preview contract types feel dmn deploy',
   'Test processes': 'coverage simulate replay test-engine',
   'Start and advance instances': 'create publish broadcast evaluate tasks wait business-id',
@@ -20,7 +20,7 @@ export const ALL_COMMANDS: Headings = {
   'Repair instances': 'retry resolve set-variables cancel restart suspend resume move modify migrate timers',
   'Control jobs and schedules': 'job-policy prioritize end-job release retry-now schedules',
   'Delete data': 'erase documents delete',
-  'Backup and recovery': 'backup restore copy history log refused',
+  'Backup and recovery': 'backup restore copy history log exporter refused',
   'Users and permissions': 'grant revoke user group role tenant mapping-rule authorization password',
   'Move to Grevy': 'import export',
   'Compatible with zbctl': 'activate complete fail throwError update set generate',

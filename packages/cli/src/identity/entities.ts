@@ -23,6 +23,7 @@ import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 export interface SaveOptions extends OutputOptions {
   readonly firstAdmin?: boolean;
   readonly samePerson?: boolean;
+  readonly sameTenant?: boolean;
   /** Whether the command asks for a new password for the user. */
   readonly password?: boolean;
 }
@@ -68,6 +69,7 @@ export async function create(
       ...fieldsOf(identity, values),
       ...(identity.type === 'USER' && { password: await readPassword() }),
       ...(options.samePerson === true && { isSamePerson: true }),
+      ...(options.sameTenant === true && { isSameTenant: true }),
     },
   );
   printResult(options, `Created the ${formatIdentity(identity)}.`, created);

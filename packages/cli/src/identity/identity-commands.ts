@@ -133,6 +133,8 @@ function addEntityCommands(parent: Command, type: StoredType): void {
     create.addOption(option().makeOptionMandatory(isRequired));
     update.addOption(option());
   }
+  if (type === 'TENANT')
+    create.option('--same-tenant', 'give the tenant the data of a deleted tenant with that ID');
   if (type === 'USER') {
     create.option('--same-person', 'give the user the tasks and requests of a deleted user with that name');
     list.option('--search <words>', 'only those with these words in the name or the username');

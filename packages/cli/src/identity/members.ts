@@ -1,5 +1,4 @@
 /** Lists, adds and removes the members of a group, a role or a tenant. */
-import type { SearchPage } from '@grevy/api';
 import {
   type ContainerType,
   formatIdentity,
@@ -11,8 +10,8 @@ import {
   pathOf,
   searchPathOf,
 } from '@grevy/api/identity';
-import { MAX_LISTED_ROWS } from '../limits.js';
 import type { RestClient } from '../rest/rest-client.js';
+import { searchRows } from '../rest/search-rows.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
@@ -28,17 +27,9 @@ const COLUMNS: readonly Column<Identity>[] = [
 
 export async function membersOf(container: Container, rest: RestClient): Promise<Members> {
   const members: Identity<OwnerType>[] = [];
-  for (const type of IDENTITY_KINDS[container.type].memberTypes) {
-    let after: string | undefined;
-    do {
-      const page = { limit: MAX_LISTED_ROWS, after };
-      const found = await rest.send<SearchPage<IdentityItem>>('POST', searchPathOf(type, container), {
-        page,
-      });
-      members.push(...found.items.map((item) => ({ type, id: idOf(type, item) })));
-      after = found.items.length < MAX_LISTED_ROWS ? undefined : (found.page.endCursor ?? undefined);
-    } while (after !== undefined);
-  }
+  for (const type of IDENTITY_KINDS[container.type].memberTypes)
+    for await (const item of searchRows<IdentityItem>(rest, searchPathOf(type, container)))
+      members.push({ type, id: idOf(type, item) });
   return members;
 }
 

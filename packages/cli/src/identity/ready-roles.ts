@@ -20,7 +20,7 @@ import {
   takesScope,
 } from '@grevy/api/identity';
 import { MAX_LISTED_ROWS } from '../limits.js';
-import { type RestClient, RestFailure } from '../rest/rest-client.js';
+import { type RestClient, undefinedIfRejected } from '../rest/rest-client.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
@@ -178,7 +178,4 @@ function warn(text: string): void {
  * Ignores a rejected lookup, because the change has already been made. A caller without read permission, or on a server without a
  * read model, merely gets no advice.
  */
-function unlessRefused(error: unknown): undefined {
-  if (error instanceof RestFailure) return undefined;
-  throw error;
-}
+const unlessRefused = undefinedIfRejected();

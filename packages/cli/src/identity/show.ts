@@ -17,7 +17,7 @@ import {
   type Membership,
   pathOf,
 } from '@grevy/api/identity';
-import { type RestClient, RestFailure } from '../rest/rest-client.js';
+import { type RestClient, undefinedIfRejected } from '../rest/rest-client.js';
 import { formatText } from '../terminal/format-text.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
@@ -31,7 +31,9 @@ export async function show(identity: Identity, rest: RestClient, options: Output
     identity.type === 'USER' && (await hasProvider(rest)) ? await personNamed(identity.id, rest) : undefined;
   const item = person === undefined ? await rest.send<IdentityItem>('GET', pathOf(identity)) : {};
   const members = isContainer(identity) ? await membersOf(identity, rest) : undefined;
-  const access = isOwner(identity) ? await accessOf(identity, rest).catch(unlessForbidden) : undefined;
+  const access = isOwner(identity)
+    ? await accessOf(identity, rest).catch(undefinedIfRejected(403))
+    : undefined;
   const sections = [
     person === undefined ? formatFields(identity, item) : formatPerson(person),
     ...(members === undefined ? [] : [formatMembers(members)]),
@@ -39,11 +41,6 @@ export async function show(identity: Identity, rest: RestClient, options: Output
   ];
   printResult(options, sections.join('\n\n'), { ...item, ...person, members, ...access });
   await warnIfUnchecked(rest, options);
-}
-
-function unlessForbidden(error: unknown): undefined {
-  if (error instanceof RestFailure && error.status === 403) return undefined;
-  throw error;
 }
 
 function formatFields(identity: Identity, item: IdentityItem): string {
@@ -56,13 +53,10 @@ function formatFields(identity: Identity, item: IdentityItem): string {
   );
 }
 
-/** The access of an owner as a server reports it. An older server omits `readyRoles`. */
-type ReportedAccess = Omit<OwnerAccess, 'readyRoles'> & Partial<Pick<OwnerAccess, 'readyRoles'>>;
-
-function formatAccess(identity: Identity, access: ReportedAccess | undefined): readonly string[] {
+function formatAccess(identity: Identity, access: OwnerAccess | undefined): readonly string[] {
   if (access === undefined)
     return ['Memberships and permissions are shown to those who may read authorizations.'];
-  const { memberships, readyRoles = [], authorizations, isIncomplete } = access;
+  const { memberships, readyRoles, authorizations, isIncomplete } = access;
   const through = (holder: Identity) => (isSameIdentity(holder, identity) ? '' : formatIdentity(holder));
   const membershipColumns: readonly Column<Membership>[] = [
     { title: 'MEMBER OF', cell: (row) => formatIdentity(containerOf(row)) },

@@ -15,7 +15,7 @@ import {
   withAssignees,
 } from '@grevy/import';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatLines } from '../terminal/format-text.js';
 import { ProgressLine } from '../terminal/progress-line.js';

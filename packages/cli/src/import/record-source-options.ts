@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { RecordSource } from '@grevy/import';
 import { messageOf } from '@grevy/protocol/message-of';
-import { pemOf } from '@grevy/runtime/text-file';
+import { pemOf } from '@grevy/runtime/pem';
 import type { Command } from 'commander';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import type { ProgressLine } from '../terminal/progress-line.js';

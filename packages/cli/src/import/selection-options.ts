@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { CheckOptions } from '@grevy/import';
 import { type Key, keyFromText } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { UsageFailure } from '../terminal/failure.js';
 import type { OutputOptions } from '../terminal/output.js';
 

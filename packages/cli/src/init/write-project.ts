@@ -5,6 +5,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
+import { decodeText } from '@grevy/protocol/text';
 import { CommandFailure } from '../terminal/failure.js';
 import { prettyJson } from '../terminal/output.js';
 import { grevyDependency } from './grevy-dependency.js';
@@ -66,7 +67,7 @@ async function readManifest(folder: string): Promise<Manifest> {
   const file = join(folder, MANIFEST);
   if (!existsSync(file)) return {};
   try {
-    const manifest: unknown = JSON.parse(await readFile(file, 'utf8'));
+    const manifest: unknown = JSON.parse(decodeText(await readFile(file)));
     if (typeof manifest === 'object' && manifest !== null && !Array.isArray(manifest)) return manifest;
     throw new Error('it is not a JSON object');
   } catch (cause) {

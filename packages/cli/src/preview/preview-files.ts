@@ -70,7 +70,7 @@ export class PreviewFiles {
 
   async #read(stamps: ReadonlyMap<string, FileStamp>): Promise<void> {
     const models = this.#found.models.filter((path) => stamps.has(path));
-    const checked = await checkFiles(models);
+    const checked = await checkFiles(models, 'project');
     const files: PreviewFile[] = [];
     // The page may ask for the state or the models at any time. The results are therefore collected first, and published together
     // at the end.

@@ -1,5 +1,6 @@
 /** The HTTP server of a preview. It listens on loopback, and keeps the pages of other sites out. */
 import { messageOf } from '@grevy/protocol/message-of';
+import { decodeText } from '@grevy/protocol/text';
 import { hostNameOf, isFromOtherOrigin, isOwnHostName, listen } from '@grevy/runtime';
 import { readAll } from '@grevy/runtime/memory';
 import type { PreviewPage } from '@grevy/server/preview-page';
@@ -77,7 +78,7 @@ async function variablesOf(request: IncomingMessage): Promise<string> {
     new Error(
       `The variables are longer than ${MAX_PREVIEW_VARIABLES_BYTES} bytes (MAX_PREVIEW_VARIABLES_BYTES).`,
     );
-  const text = new TextDecoder().decode(await readAll(request, MAX_PREVIEW_VARIABLES_BYTES, tooLong));
+  const text = decodeText(await readAll(request, MAX_PREVIEW_VARIABLES_BYTES, tooLong));
   if (mistakeInObject('', text) !== undefined) throw new Error('The variables are no JSON object.');
   return text;
 }

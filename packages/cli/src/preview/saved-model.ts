@@ -4,10 +4,11 @@
  */
 import type { PreviewFinding, PreviewKind } from '@grevy/api/preview';
 import { readDmn, type DmnModel } from '@grevy/dmn';
+import { formProblems } from '@grevy/forms';
 import type { ReportedFinding } from '@grevy/gateway/model-check/report';
 import { canonicalJson } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { descendantsOf, parseXml, xmlText, type XmlElement } from '@grevy/xml';
 import { readFile } from 'node:fs/promises';
 import { MAX_FINDING_LENGTH } from '../limits.js';
@@ -30,8 +31,6 @@ const REFERENCES = new Map([
   ['sequenceFlow', ['sourceRef', 'targetRef']],
   ['boundaryEvent', ['attachedToRef']],
 ]);
-/** The text with which a finding of `grevy check` ends if form-js cannot import the form. */
-const NOT_SHOWN = 'the form cannot be shown.';
 
 /**
  * Parses a saved file for the preview, and converts its findings.
@@ -113,7 +112,7 @@ function readForm(path: string, bytes: Uint8Array, findings: readonly PreviewFin
   const mistake = mistakeInObject(path, text);
   if (mistake !== undefined) return { model: undefined, findings: [mistake] };
   const { id } = JSON.parse(text) as { readonly id?: unknown };
-  const isShown = !findings.some(({ message }) => message.endsWith(NOT_SHOWN));
+  const isShown = ![...formProblems(text)].some(({ preventsShowing }) => preventsShowing);
   return {
     model: isShown ? { kind: 'form', text, id: typeof id === 'string' ? id : undefined } : undefined,
     findings: withExcerpts(findings, text),

@@ -59,7 +59,7 @@ export async function withContractVariables(
 
 /**
  * Checks the variables of the instances against the migration's target and the contract.
- * @throws Error if the server rejects a request, or is too old
+ * @throws Error if the server rejects a request
  */
 async function checkVariables(
   contract: Contract,
@@ -80,7 +80,6 @@ async function checkVariables(
       const processInstanceKeys = keys.slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST);
       for (const group of await server.statesOf(source, { paths: target.paths, processInstanceKeys })) {
         const { count, processInstanceKey, openLinks } = group;
-        if (!openLinks) throw new Error('A check with a contract needs a server of Grevy 1.4 or newer.');
         await loadOpenFiles(openFiles, openLinks, bound, server);
         const counted = <Entry>(entry: Entry) => ({
           ...entry,

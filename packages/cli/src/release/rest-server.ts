@@ -18,7 +18,7 @@ export function runningServerAt(
     if (timeout?.aborted === true) throw new Error('The check took too long. A dry run has no time limit.');
     return rest.send<Result>(method, path, body).catch((error: unknown) => {
       if (!(error instanceof RestFailure) || error.status !== 403) throw error;
-      throw new RestFailure(withPermissionAdvice(error.message), error.status, error.code);
+      throw new RestFailure(withPermissionAdvice(error.message, error.errorReason), error.status, error.code);
     });
   };
   const items = async <Item>(method: Method, path: string, body?: object): Promise<readonly Item[]> =>
@@ -34,12 +34,7 @@ export function runningServerAt(
       send<ScheduleState>(
         'GET',
         `/grevy/schedules/state?${new URLSearchParams({ tenantId, processDefinitionId }).toString()}`,
-      ).catch((error: unknown) => {
-        if (!(error instanceof RestFailure) || ![404, 409].includes(error.status)) throw error;
-        throw new Error(
-          'A broker older than Grevy 1.4 restarts the timers of every new version, even of an unchanged file.',
-        );
-      }),
+      ),
     statesOf: (key, request) => items('POST', `/process-definitions/${key}/instance-states`, request),
   };
 }

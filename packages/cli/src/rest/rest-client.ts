@@ -12,6 +12,7 @@ import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import { SYSTEM_RUNTIME } from '@grevy/runtime/system-runtime';
+import { type ErrorReason, errorReasonOf } from '@grevy/protocol/error-reason';
 import { OUTAGE_DIAGNOSIS_TIMEOUT_MS } from '../limits.js';
 import { credentialsAdvice } from '../terminal/credentials-advice.js';
 import { CommandFailure, LOST_RESPONSE_ADVICE, proxyFailure } from '../terminal/failure.js';
@@ -42,6 +43,8 @@ export class RestFailure extends CommandFailure {
     override readonly code: string,
     /** The machine-readable reason, which is set if a correction or an edit of variables was rejected. */
     readonly reason?: CorrectionReason,
+    /** The reason of any other error to which a command may react. */
+    readonly errorReason?: ErrorReason,
   ) {
     super(message);
   }
@@ -49,6 +52,16 @@ export class RestFailure extends CommandFailure {
   get isBusy(): boolean {
     return this.status === 429 || this.status === 503;
   }
+}
+
+/**
+ * Returns a handler for `catch` that turns a rejection by the server into undefined, and throws all other errors.
+ * @param status the only status to ignore, if not every one is
+ */
+export function undefinedIfRejected(status?: number): (error: unknown) => undefined {
+  return (error) => {
+    if (!(error instanceof RestFailure) || error.status !== (status ?? error.status)) throw error;
+  };
 }
 
 export class RestClient {
@@ -183,7 +196,13 @@ export function failureOfResponse(root: string, status: number, answer: unknown)
   const lost = status === 502 || status === 504 ? LOST_RESPONSE_ADVICE : undefined;
   const advice = status === 401 ? credentialsAdvice(detail) : (lost ?? signInOutageAdvice(detail));
   const message = `${formatText(inPlainWords(detail))} (${title})`;
-  return new RestFailure(advice === undefined ? message : `${message}\n${advice}`, status, title, reason);
+  return new RestFailure(
+    advice === undefined ? message : `${message}\n${advice}`,
+    status,
+    title,
+    reason,
+    errorReasonOf(detail),
+  );
 }
 
 const ADDRESS_ADVICE =

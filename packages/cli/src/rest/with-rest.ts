@@ -22,5 +22,6 @@ export function restClientOf(flags: FlagValues, { settings }: GrevyClient): Rest
   // With `--json`, the user agent tells the server that a program reads the output and needs exact totals. Otherwise the server
   // may stop counting search results early.
   const userAgent = flags.isOn('json') ? `${settings.userAgent} (json)` : settings.userAgent;
-  return new RestClient(restTransport(flags, { ...settings, userAgent }));
+  // A command that changes many rows keeps its connections. A change that fails on one of them counts as possibly sent.
+  return new RestClient(restTransport(flags, { ...settings, userAgent }, true));
 }

@@ -1,6 +1,10 @@
+/** Advises on rejected credentials. */
+import { errorReasonOf } from '@grevy/protocol/error-reason';
+
 /** Returns advice for rejected credentials. The server's message shows whether it wants a password or an OAuth client. */
 export function credentialsAdvice(message: string): string {
-  return message.includes('password')
+  const kind = errorReasonOf(message)?.kind;
+  return kind === 'CREDENTIALS_MISSING' || kind === 'CREDENTIALS_INVALID'
     ? 'Set CAMUNDA_BASIC_AUTH_USERNAME and CAMUNDA_BASIC_AUTH_PASSWORD.'
     : 'Pass --client-id and --client-secret (or ZEEBE_CLIENT_ID and ZEEBE_CLIENT_SECRET).';
 }

@@ -4,6 +4,7 @@ import { SearchError } from '@grevy/api/search';
 import type { GatewayError } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { inPlainWords } from '@grevy/api/plain-words';
+import { type ErrorKind, errorReasonOf } from '@grevy/protocol/error-reason';
 import { certificateProblem, lacksEncryption } from './connection-problem.js';
 import { formatText } from './format-text.js';
 import { outageBehind, signInOutageAdvice } from './outage.js';
@@ -69,11 +70,20 @@ const UNREPEATABLE_CALL =
   /^(CreateProcessInstance|ModifyProcessInstance|PublishMessage|BroadcastSignal|EvaluateConditional)/;
 
 /**
- * Returns whether the command may have been applied. A gateway that responds with UNAVAILABLE has written nothing, but a broken
- * connection has the same code.
+ * The reasons with which a gateway responds UNAVAILABLE before it has written anything. A broken connection and a proxy have the
+ * same code, but no reason.
  */
+const TURNED_AWAY: readonly (ErrorKind | undefined)[] = [
+  'PARTITION_NOT_FOUND',
+  'NO_TOPOLOGY',
+  'NO_TOPOLOGY_FOR_MESSAGE',
+  'SHUTTING_DOWN',
+  'ON_HOLD',
+];
+
+/** Returns whether the command may have been applied. */
 function isOutcomeUnknown({ code, description, isUnsent }: GatewayError): boolean {
-  if (code === 'UNAVAILABLE') return !isUnsent && !/^(Expected to|The (gateway|server) is)/.test(description);
+  if (code === 'UNAVAILABLE') return !isUnsent && !TURNED_AWAY.includes(errorReasonOf(description)?.kind);
   return !isUnsent && (code === 'DEADLINE_EXCEEDED' || code === 'ABORTED');
 }
 
@@ -107,7 +117,7 @@ function gatewayText(error: GatewayError): string {
 
 function unavailableText(description: string): string {
   // This message comes from a reachable gateway, so the cause may be a mistyped key or a key of another cluster.
-  if (description.startsWith('Expected to execute command on partition')) {
+  if (errorReasonOf(description)?.kind === 'PARTITION_NOT_FOUND') {
     return `${description} (UNAVAILABLE)\nCheck the key; "grevy status" shows the partitions.`;
   }
   if (lacksEncryption(description)) return 'The gateway does not use TLS: pass --insecure.';
@@ -126,4 +136,11 @@ function unavailableText(description: string): string {
     'Start one with "grevy start", or name another with --address (or ZEEBE_ADDRESS). ' +
     'A gateway without TLS needs --insecure; a local one with TLS needs --insecure=false.'
   );
+}
+
+/** The server's response lacks something that the command needs, because the server is older than the previous release. */
+export class OldServerFailure extends CommandFailure {
+  constructor() {
+    super('This command needs a newer server. Upgrade the server, or use the command line of its version.');
+  }
 }

@@ -3,6 +3,7 @@
  * the tool that it replaces. Both programs accept both spellings.
  */
 import { Command, Option, type ParseOptionsResult } from 'commander';
+import { rejectSecondValue } from './repeated-option.js';
 
 export function dashed(name: string): string {
   return name.replace(/(?<=[a-z])[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
@@ -30,8 +31,20 @@ export class BareOption extends Option {
 
 /** A command of the `grevy` CLI. Its options are defined in kebab case. */
 export class GrevyCommand extends Command {
+  #runsProgram = false;
+
+  override passThroughOptions(isOn = true): this {
+    this.#runsProgram = isOn;
+    return super.passThroughOptions(isOn);
+  }
+
   override createCommand(name?: string): Command {
     return new GrevyCommand(name);
+  }
+
+  override addOption(option: Option): this {
+    rejectSecondValue(super.addOption(option), option);
+    return this;
   }
 
   override parseOptions(args: string[]): ParseOptionsResult {
@@ -40,6 +53,8 @@ export class GrevyCommand extends Command {
     for (let index = 0; index < end; index++) {
       const [, name = '', value] = /^([^=]*)(=[^]*)?$/.exec(args[index] ?? '') ?? [];
       const option = this.options.find(({ long, short }) => long === dashed(name) || short === name);
+      // The flags after a program's name are that program's.
+      if (this.#runsProgram && !name.startsWith('-')) break;
       if (option === undefined) continue;
       const bareValue = option instanceof BareOption ? `=${option.bareValue}` : '';
       if (name !== option.short) spelled[index] = `${dashed(name)}${value ?? bareValue}`;

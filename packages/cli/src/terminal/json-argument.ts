@@ -1,5 +1,5 @@
 /** Arguments that hold a JSON object: the text itself, `@FILE`, or `-` for standard input. */
-import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
+import { decodeText, UndecodableText } from '@grevy/protocol/text';
 import { canonicalJson, parseDocument, type JsonDocument } from '@grevy/protocol';
 import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -37,9 +37,13 @@ export async function variablesArgument(argument = '{}', server?: Server): Promi
   return variables;
 }
 
-export async function rejectPlaceholder(variables: JsonDocument, server: Server | undefined): Promise<void> {
+export async function rejectPlaceholder(
+  variables: JsonDocument,
+  server: Server | undefined,
+  advice = '',
+): Promise<void> {
   if (await wouldStorePlaceholder(variables, server))
-    throw new UsageFailure(`--variables: ${PLACEHOLDER_REJECTION}`);
+    throw new UsageFailure(`--variables: ${PLACEHOLDER_REJECTION}${advice}`);
 }
 
 function adviceFor(argument: string, option: string): string {
@@ -81,13 +85,13 @@ function problemIn(text: string, message: string): string {
 
 /** Returns the text of an argument: standard input for `-`, the file's content for `@FILE`, and otherwise the argument itself. */
 export async function textOfArgument(argument: string, option: string): Promise<string> {
-  if (argument === '-') return readText(process.stdin, option);
+  if (argument === '-') return readText(process.stdin, option, 'standard input');
   if (!argument.startsWith('@')) return argument;
   const path = argument.slice(1);
   let file: FileHandle | undefined;
   try {
     file = await open(path);
-    return await readText(file.createReadStream({ autoClose: false }), option);
+    return await readText(file.createReadStream({ autoClose: false }), option, `the file ${path}`);
   } catch (error) {
     if (error instanceof UsageFailure) throw error;
     throw new UsageFailure(`${option} names the file ${path}, which cannot be read: ${messageOf(error)}`);
@@ -96,7 +100,11 @@ export async function textOfArgument(argument: string, option: string): Promise<
   }
 }
 
-async function readText(stream: AsyncIterable<Uint8Array | string>, option: string): Promise<string> {
+async function readText(
+  stream: AsyncIterable<Uint8Array | string>,
+  option: string,
+  source: string,
+): Promise<string> {
   const tooLong = (): Error =>
     new UsageFailure(`${option} is longer than ${MAX_ARGUMENT_BYTES} bytes (MAX_ARGUMENT_BYTES)`);
   const bytes = await readAll(stream, MAX_ARGUMENT_BYTES, tooLong);
@@ -104,7 +112,7 @@ async function readText(stream: AsyncIterable<Uint8Array | string>, option: stri
     return decodeText(bytes);
   } catch (error) {
     if (!(error instanceof UndecodableText)) throw error;
-    throw new UsageFailure(`${option} cannot be read: ${error.message}`);
+    throw new UsageFailure(`${option} names ${source}, which cannot be read: ${error.message}`);
   }
 }
 

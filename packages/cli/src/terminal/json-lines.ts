@@ -1,5 +1,5 @@
 /** JSON Lines: one JSON text per line, separated by line feeds alone (a JSON string may hold U+2028). */
-import { decodeText, encodingOf, UndecodableText, type TextEncoding } from '@grevy/runtime/text-file';
+import { decodeText, markedEncoding, type MarkedEncoding, UndecodableText } from '@grevy/protocol/text';
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { MAX_JSON_LINE_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
@@ -14,7 +14,7 @@ interface JsonLine {
   readonly text: () => string;
 }
 
-const LINE_FEEDS: Readonly<Record<TextEncoding, Buffer>> = {
+const LINE_FEEDS: Readonly<Record<MarkedEncoding, Buffer>> = {
   'utf-8': Buffer.from([0x0a]),
   'utf-16le': Buffer.from([0x0a, 0]),
   'utf-16be': Buffer.from([0, 0x0a]),
@@ -22,7 +22,7 @@ const LINE_FEEDS: Readonly<Record<TextEncoding, Buffer>> = {
 
 /** Yields each line of a stream as soon as it is complete. */
 export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): AsyncGenerator<JsonLine> {
-  let encoding: TextEncoding | undefined;
+  let encoding: MarkedEncoding | undefined;
   /** The bytes of the current, incomplete line. */
   const pending = new ByteAccumulator();
   let number = 0;
@@ -38,7 +38,7 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): Asyn
     }
     if (!mayEndLine) continue;
     let rest = pending.take();
-    encoding ??= encodingOf(rest);
+    if (number === 0) encoding = markedEncoding(rest);
     for (let end = endOfLine(rest, encoding); end > 0; end = endOfLine(rest, encoding)) {
       number++;
       yield lineOf(number, rest.subarray(0, end), encoding);
@@ -47,10 +47,10 @@ export async function* linesOf(stream: AsyncIterable<Uint8Array | string>): Asyn
     pending.add(rest);
   }
   const last = pending.take();
-  yield lineOf(number + 1, last, encoding ?? encodingOf(last));
+  yield lineOf(number + 1, last, encoding);
 }
 
-function lineOf(number: number, bytes: Uint8Array, encoding: TextEncoding): JsonLine {
+function lineOf(number: number, bytes: Uint8Array, encoding: MarkedEncoding | undefined): JsonLine {
   return { number, text: () => decodeText(bytes, encoding) };
 }
 
@@ -58,7 +58,7 @@ function lineOf(number: number, bytes: Uint8Array, encoding: TextEncoding): Json
  * Returns the offset after the first line feed, or 0 if there is none. In UTF-16, a match at an odd offset is skipped, because it
  * spans two other characters.
  */
-function endOfLine(bytes: Buffer, encoding: TextEncoding): number {
+function endOfLine(bytes: Buffer, encoding: MarkedEncoding = 'utf-8'): number {
   const lineFeed = LINE_FEEDS[encoding];
   let at = bytes.indexOf(lineFeed);
   while (at % lineFeed.length > 0) at = bytes.indexOf(lineFeed, at + 1);

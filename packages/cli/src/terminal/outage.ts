@@ -1,6 +1,7 @@
 /** What a gateway's topology says about an outage, for `grevy status` and for commands that got no response. */
 import type { GatewayError, TopologyResponse } from '@grevy/client';
-import { formatOutage, NO_BROKER_CAUSES, outageOf } from '@grevy/protocol/outage';
+import { cutOffWarning, formatOutage, NO_BROKER_CAUSES, outageOf } from '@grevy/protocol/outage';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 
 const LOG_ADVICE = "The gateway's log says more.";
 
@@ -21,9 +22,11 @@ export function outageSentences(topology: TopologyResponse): readonly string[] {
   // Only the gRPC topology of Grevy 1.7 or later lists the brokers that are down. Without that list, only a count is reported.
   // The missing IDs cannot be deduced, because broker IDs may have gaps after scaling.
   const isUnnamed = downBrokerIds.length === 0 && brokers.length < clusterSize;
+  const cutOff = cutOffWarning('The gateway', downBrokerIds.length, brokers.length + downBrokerIds.length);
   return [
     ...(isUnnamed ? [`The gateway reaches only ${brokers.length} of ${clusterSize} brokers.`] : []),
     ...formatOutage({ downBrokerIds, unavailablePartitionIds: unavailablePartitionsOf(topology) }),
+    ...(cutOff === undefined ? [] : [cutOff]),
   ];
 }
 
@@ -55,7 +58,9 @@ export function outageBehind(error: GatewayError): string | undefined {
  * refuses the topology request too, so this rejection is the only sign of the outage.
  */
 export function signInOutageAdvice(rejection: string): string | undefined {
-  if (!/permissions from partition 1 |because partition 1 does not respond/.test(rejection)) return undefined;
+  const kind = errorReasonOf(rejection)?.kind;
+  if (kind !== 'IDENTITY_UNAVAILABLE' && kind !== 'IDENTITY_NOT_LOADED' && kind !== 'SIGN_OUTS_UNAVAILABLE')
+    return undefined;
   return `Partition 1 has no healthy leader, or the gateway reaches no broker because ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`;
 }
 

@@ -111,8 +111,8 @@ async function restIdentity(
 }
 
 /**
- * Returns whether two topologies describe the same server. It tolerates missing data: servers up to 1.4 report no installation
- * ID, and a gateway lists only reachable brokers.
+ * Returns whether two topologies describe the same server. It tolerates missing brokers, because a gateway lists only
+ * those that it reaches.
  */
 function isSame(one: Identity, other: Identity): boolean {
   const matches = one.brokers.flatMap(({ nodeId, host, port }) =>

@@ -1,7 +1,7 @@
 /** Ctrl-C and SIGTERM: the first one stops cleanly, a second one ends the process at once. */
 import { constants } from 'node:os';
 import { FORWARDED_SIGNAL_MS } from '../limits.js';
-import { ExitCode } from './failure.js';
+import { forceExit } from './force-exit.js';
 
 /** Windows has no SIGTERM. It sends SIGBREAK for Ctrl-Break, and SIGHUP a few seconds before it closes the console. */
 const STOP_SIGNALS: readonly NodeJS.Signals[] =
@@ -17,7 +17,7 @@ export function stopSignal(hurry: () => void): Promise<NodeJS.Signals> {
     const listener = (signal: NodeJS.Signals): void => {
       if (firstMs !== undefined && !isForwarded(performance.now() - firstMs)) {
         hurry();
-        process.exit(ExitCode.FAILURE);
+        forceExit();
       }
       firstMs ??= performance.now();
       resolve(signal);

@@ -1,5 +1,6 @@
 /** `zbctl create worker`: gives every job of a type to a program, until it is stopped. */
 import type { ActivatedJob, JobContext } from '@grevy/client';
+import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol/job-delivery';
 import { stopSignal } from '../terminal/stop-signals.js';
 import { single } from './arguments.js';
 import { runHandler } from './job-handler-process.js';
@@ -93,8 +94,7 @@ export const createWorker: ZbctlCommand = {
         pollIntervalMs,
         pollThreshold: flags.number('pollThreshold'),
         requestTimeoutMs,
-        // Do not warn of jobs whose outcome is never reported, because jobs beyond `maxJobsHandle` are left to time out, as in
-        // zbctl.
+        // The handler logs a report that has failed.
         warnIfUnreported: false,
         backoff: () => pollIntervalMs,
         metrics: { jobsActive: (count) => statistics.active(count) },
@@ -103,6 +103,8 @@ export const createWorker: ZbctlCommand = {
           started++;
           if (maxJobs > 0 && started >= maxJobs) void worker.close();
           if (maxJobs === 0 || started <= maxJobs) statistics.handled(await handle(job, context));
+          else
+            await context.fail({ retries: job.retries, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone });
         },
       });
       void stopSignal(() => undefined).then(() => worker.close());

@@ -2,7 +2,7 @@
  * Runs a job handler program, which reads variables from standard input and writes variables to standard output (spec 02 §1.6).
  * No shell interprets its arguments, and a batch file on Windows gets them escaped.
  */
-import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
+import { decodeText, UndecodableText } from '@grevy/protocol/text';
 import { ByteAccumulator } from '@grevy/runtime/memory';
 import { spawn } from 'cross-spawn';
 import { MAX_HANDLER_OUTPUT_BYTES } from '../limits.js';

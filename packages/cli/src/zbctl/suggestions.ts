@@ -1,4 +1,5 @@
 /** Suggests the intended command for a mistyped name. */
+import { distance } from 'fastest-levenshtein';
 
 const MAX_DISTANCE = 2;
 
@@ -11,18 +12,4 @@ export function suggestionsFor(text: string, names: readonly string[]): readonly
       return known.startsWith(typed) || distance(typed, known) <= MAX_DISTANCE;
     })
     .sort();
-}
-
-/** Returns the Levenshtein distance between two texts. */
-function distance(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (let i = 1; i <= from.length; i++) {
-    const next = [i];
-    for (let j = 1; j <= to.length; j++) {
-      const replaced = (row[j - 1] ?? 0) + Number(from[i - 1] !== to[j - 1]);
-      next.push(Math.min(replaced, (row[j] ?? 0) + 1, (next[j - 1] ?? 0) + 1));
-    }
-    row = next;
-  }
-  return row[to.length] ?? 0;
 }

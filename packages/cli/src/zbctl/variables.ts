@@ -1,12 +1,12 @@
 /** The flag `--variables`: a JSON object, and for some commands a file that holds one. */
 import type { GrevyClient } from '@grevy/client';
 import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
-import { decodeText, UndecodableText } from '@grevy/runtime/text-file';
+import { messageOf } from '@grevy/protocol/message-of';
+import { decodeText, UndecodableText } from '@grevy/protocol/text';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
 import { wouldStorePlaceholder } from '../terminal/placeholder.js';
-import { jsonProblem } from './json-problem.js';
 import { ZbctlFailure } from './zbctl-command.js';
 
 export const VARIABLES_FLAG: Flag = {
@@ -85,9 +85,8 @@ function problemOf(text: string): string | undefined {
   try {
     value = JSON.parse(text);
   } catch (error) {
-    return jsonProblem(text) ?? String(error);
+    return messageOf(error);
   }
   if (typeof value === 'object' && !Array.isArray(value)) return undefined;
-  const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
-  return `json: cannot unmarshal ${type} into Go value of type map[string]interface {}`;
+  return `it is ${Array.isArray(value) ? 'an array' : `a ${typeof value}`}`;
 }

@@ -1,4 +1,4 @@
-/** Defines the interface of a zbctl command. Each command has its own file in this folder. */
+/** Defines the interface of a zbctl command. */
 import type { ActivatedJob, GrevyClient } from '@grevy/client';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';

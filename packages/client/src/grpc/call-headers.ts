@@ -14,6 +14,11 @@ export class CallHeaders {
     this.#timed = untimed;
   }
 
+  /** Returns the same headers for a call with another path. */
+  at(path: string): CallHeaders {
+    return new CallHeaders({ ...this.untimed, ':path': path });
+  }
+
   within(timeoutMs: number | undefined): RequestHeaders {
     if (timeoutMs === undefined) return this.untimed;
     if (timeoutMs !== this.#timeoutMs) {

@@ -8,7 +8,7 @@ import { connect, isIP, type LookupFunction, type Socket } from 'node:net';
 import { connect as connectTls, type ConnectionOptions } from 'node:tls';
 import { messageOf } from '@grevy/protocol/message-of';
 import { renewedTls } from '@grevy/runtime/renewed-tls';
-import { pemOf } from '@grevy/runtime/text-file';
+import { pemOf } from '@grevy/runtime/pem';
 import type { TlsSettings } from '../client-settings.js';
 import { DEFAULT_PORT, hostOf } from '../gateway-address.js';
 import { ADDRESS_TIMEOUT_MS, CONNECT_TIMEOUT_MS, HANDSHAKE_TIMEOUT_MS } from '../limits.js';
@@ -83,12 +83,12 @@ function connected(host: string, port: number, lookup: LookupFunction | undefine
 }
 
 function encrypted(socket: Socket, host: string, options: ConnectionOptions): Promise<Socket> {
+  const { servername: name = host, ...others } = options;
   return new Promise((resolve, reject) => {
     const secured = connectTls({
-      // The host name is sent for SNI and checked against the certificate. SNI does not allow IP addresses.
-      ...(isIP(host) === 0 ? { servername: host } : {}),
-      ...options,
-      host,
+      // The name is sent for SNI and checked against the certificate. SNI does not allow IP addresses.
+      ...(isIP(name) === 0 ? { servername: name, host } : { host: name }),
+      ...others,
       socket,
       ALPNProtocols: ['h2'],
     });

@@ -3,23 +3,24 @@
  *
  * `sink.end` is called once, after the last message. A request is resent on a new connection only if the gateway refused it
  * unprocessed (REFUSED_STREAM, or a connection that the gateway is closing).
+ *
+ * A reset discards the responses that are on their way. So a streaming call, whose responses have jobs, first asks the gateway to
+ * end it, and reads on until then (spec 01 §4.5).
  */
-import type { StreamEnd } from '@grevy/http2';
+import { randomUUID } from 'node:crypto';
+import { ErrorCode, type ResponseReceiver, type StreamEnd } from '@grevy/http2';
+import { CALL_ID_HEADER, END_CALL_PATH } from '@grevy/protocol/job-delivery';
 import { messageOf } from '@grevy/protocol/message-of';
 import { GatewayError } from '../gateway-error.js';
-import { MAX_REFUSALS, MAX_TIMER_MS } from '../limits.js';
+import { END_CALL, MAX_REFUSALS } from '../limits.js';
+import { timerDelay } from '../platform-runtime.js';
 import type { Attempt } from '../transport.js';
 import type { CallHeaders } from './call-headers.js';
 import type { GatewayConnection } from './gateway-connection.js';
 import { errorOfHttpStatus, errorOfStreamEnd, errorOfTrailers } from './grpc-status.js';
-import {
-  Http2ErrorCode,
-  type Http2Stream,
-  type ResponseHeaders,
-  type ResponseReceiver,
-} from './http2-connection.js';
+import type { Http2Stream, ResponseHeaders } from './http2-connection.js';
 import type { LiveConnection } from './live-connection.js';
-import { MessageReader, MessageTooLargeError } from './message-frame.js';
+import { framed, MessageReader, MessageTooLargeError } from './message-frame.js';
 import { ResponseWindow } from './response-window.js';
 
 /** Receives the messages and the outcome of a call. */
@@ -56,6 +57,11 @@ export class GrpcCall implements ResponseReceiver {
   #messageCount = 0;
   #refusals = 0;
   #isOver = false;
+  /** The ID of a streaming call, by which the gateway is asked to end it. */
+  readonly #id: string | undefined;
+  /** The error with which the call ends, once it has been cancelled or has reached its deadline. */
+  #stoppedFor: GatewayError | undefined;
+  #endCall: GrpcCall | undefined;
 
   constructor(
     private readonly request: GrpcRequest,
@@ -65,6 +71,7 @@ export class GrpcCall implements ResponseReceiver {
   ) {
     this.#reader = new MessageReader(request.maxMessageSizeBytes);
     this.#window = new ResponseWindow(request.name, attempt.readAhead);
+    this.#id = request.isUnary ? undefined : randomUUID();
   }
 
   get windowBytes(): number {
@@ -79,21 +86,19 @@ export class GrpcCall implements ResponseReceiver {
     }
     signal?.addEventListener('abort', this.cancel, { once: true });
     if (timeoutMs !== undefined) {
-      this.#deadline = setTimeout(() => this.#exceeded(timeoutMs), Math.min(timeoutMs, MAX_TIMER_MS));
+      this.#deadline = setTimeout(() => this.#exceeded(timeoutMs), timerDelay(timeoutMs));
     }
     this.#send();
   }
 
   /** Cancels the stream and ends the call with CANCELLED. */
   readonly cancel = (): void => {
-    if (this.#isOver) return;
-    this.#stream?.cancel();
-    this.#end(new GatewayError(this.request.name, 'CANCELLED', 'Call cancelled'));
+    if (!this.#isOver) this.#stop(new GatewayError(this.request.name, 'CANCELLED', 'Call cancelled'));
   };
 
   /** Stops reading responses from the connection. */
   pause(): void {
-    this.#stream?.pause();
+    if (this.#stoppedFor === undefined) this.#stream?.pause();
   }
 
   resume(): void {
@@ -110,6 +115,7 @@ export class GrpcCall implements ResponseReceiver {
     // The body of an HTTP error, such as a proxy's error page, is not a gRPC message.
     if (this.#isOver || this.#httpStatus !== HTTP_OK) return;
     this.#carrier?.heard();
+    if (this.#stoppedFor !== undefined) this.#deadline?.refresh();
     try {
       for (const message of this.#reader.add(chunk)) {
         this.#messageCount += 1;
@@ -142,7 +148,7 @@ export class GrpcCall implements ResponseReceiver {
       );
     } else if (this.#httpStatus !== undefined && this.#httpStatus !== HTTP_OK) {
       this.#end(errorOfHttpStatus(name, this.#httpStatus));
-    } else if (end.errorCode === Http2ErrorCode.REFUSED_STREAM && this.#httpStatus === undefined) {
+    } else if (end.errorCode === ErrorCode.REFUSED_STREAM && this.#httpStatus === undefined) {
       this.#refused(errorOfStreamEnd(name, end));
     } else this.#end(errorOfStreamEnd(name, end));
   }
@@ -156,7 +162,8 @@ export class GrpcCall implements ResponseReceiver {
   #sendOver(carrier: LiveConnection): void {
     if (this.#isOver) return;
     const { request, attempt } = this;
-    const headers = request.headers.within(attempt.timeoutMs);
+    const shared = request.headers.within(attempt.timeoutMs);
+    const headers = this.#id === undefined ? shared : { ...shared, [CALL_ID_HEADER]: this.#id };
     const own = attempt.headers;
     try {
       const all = own.size === 0 ? headers : { ...Object.fromEntries(own), ...headers };
@@ -180,16 +187,56 @@ export class GrpcCall implements ResponseReceiver {
   #refused(error: GatewayError): void {
     this.#release();
     this.#refusals += 1;
-    if (this.#refusals > MAX_REFUSALS) this.#end(error);
+    if (this.#refusals > MAX_REFUSALS || this.#stoppedFor !== undefined) this.#end(error);
     else this.#send();
   }
 
   #exceeded(timeoutMs: number): void {
     const isSent = this.#stream !== undefined;
-    this.#stream?.cancel();
     const where = isSent ? '' : ', and there was no connection';
     const description = `Deadline exceeded after ${timeoutMs} ms${where}`;
-    this.#end(new GatewayError(this.request.name, 'DEADLINE_EXCEEDED', description, [], !isSent));
+    this.#stop(new GatewayError(this.request.name, 'DEADLINE_EXCEEDED', description, [], !isSent));
+  }
+
+  #stop(error: GatewayError): void {
+    if (this.#stoppedFor !== undefined) return;
+    this.#stoppedFor = error;
+    if (this.#id === undefined || this.#carrier === undefined) return this.#reset();
+    clearTimeout(this.#deadline);
+    this.#deadline = setTimeout(() => this.#reset(), END_CALL.silenceMs);
+    this.resume();
+    this.#requestEnd(this.#id, END_CALL.attempts);
+  }
+
+  #requestEnd(id: string, attempts: number): void {
+    // A connection that is closing takes no request. If the gateway has closed it, the gateway ends the call by itself.
+    if (this.#isOver || this.#carrier?.isOpen !== true) return;
+    const { headers, maxMessageSizeBytes } = this.request;
+    const body = framed(Buffer.from(id), Infinity);
+    const request = {
+      name: 'End',
+      headers: headers.at(END_CALL_PATH),
+      body,
+      isUnary: true,
+      maxMessageSizeBytes,
+    };
+    const attempt = { headers: this.attempt.headers, timeoutMs: undefined, signal: undefined };
+    this.#endCall = new GrpcCall(request, attempt, this.connection, {
+      message: () => undefined,
+      end: (error) => {
+        // A proxy may have passed the request to another gateway. Zeebe and older versions of Grevy do not have this call.
+        const isElsewhere = error instanceof GatewayError && error.code === 'NOT_FOUND';
+        if (isElsewhere && attempts > 1) this.#requestEnd(id, attempts - 1);
+        else if (error !== undefined) this.#reset();
+      },
+    });
+    this.#endCall.begin();
+  }
+
+  #reset(): void {
+    if (this.#isOver) return;
+    this.#stream?.cancel();
+    this.#end(undefined);
   }
 
   #broken(error: unknown): void {
@@ -204,8 +251,9 @@ export class GrpcCall implements ResponseReceiver {
     this.#isOver = true;
     clearTimeout(this.#deadline);
     this.attempt.signal?.removeEventListener('abort', this.cancel);
+    this.#endCall?.cancel();
     this.#release();
-    this.sink.end(error);
+    this.sink.end(this.#stoppedFor ?? error);
   }
 
   #release(): void {

@@ -1,8 +1,8 @@
 /** The status with which a call of gRPC ends: its code, its description and its details (gRPC over HTTP/2, "Responses"). */
-import type { StreamEnd } from '@grevy/http2';
+import { ErrorCode, type StreamEnd } from '@grevy/http2';
 import protobuf from 'protobufjs';
 import { GatewayError, statusName, type StatusDetail, type StatusName } from '../gateway-error.js';
-import { Http2ErrorCode, type ResponseHeaders } from './http2-connection.js';
+import type { ResponseHeaders } from './http2-connection.js';
 
 const { root } = protobuf.parse(
   `syntax = "proto3";
@@ -64,18 +64,18 @@ export function errorOfStreamEnd(
 ): GatewayError {
   const failed = (code: StatusName, description: string, isUnsent = false): GatewayError =>
     new GatewayError(call, code, description, [], isUnsent, error === undefined ? {} : { cause: error });
-  if (errorCode === Http2ErrorCode.REFUSED_STREAM) {
+  if (errorCode === ErrorCode.REFUSED_STREAM) {
     return failed('UNAVAILABLE', 'Stream refused by server', true);
   }
   if (isConnectionLost) return failed('UNAVAILABLE', 'Connection dropped');
   switch (errorCode) {
-    case Http2ErrorCode.NO_ERROR:
+    case ErrorCode.NO_ERROR:
       return errorOfHttpStatus(call, undefined);
-    case Http2ErrorCode.CANCEL:
+    case ErrorCode.CANCEL:
       return failed('CANCELLED', 'Call cancelled');
-    case Http2ErrorCode.ENHANCE_YOUR_CALM:
+    case ErrorCode.ENHANCE_YOUR_CALM:
       return failed('RESOURCE_EXHAUSTED', 'Bandwidth exhausted or memory limit exceeded');
-    case Http2ErrorCode.INADEQUATE_SECURITY:
+    case ErrorCode.INADEQUATE_SECURITY:
       return failed('PERMISSION_DENIED', 'Protocol not secure enough');
     default:
       return failed('INTERNAL', `Received RST_STREAM with code ${errorCode}`);

@@ -3,38 +3,11 @@
  * provides an `Http2Framing`.
  */
 import type { Socket } from 'node:net';
-import type { StreamEnd } from '@grevy/http2';
+import type { ResponseReceiver } from '@grevy/http2';
 
 /** Header fields, keyed by their lower-case names. The client reads no field that can have several values. */
 export type RequestHeaders = Readonly<Record<string, string>>;
 export type ResponseHeaders = Readonly<Record<string, string | undefined>>;
-
-/** The HTTP/2 error codes (RFC 9113, section 7) that the client distinguishes. */
-export const Http2ErrorCode = {
-  NO_ERROR: 0,
-  REFUSED_STREAM: 7,
-  CANCEL: 8,
-  ENHANCE_YOUR_CALM: 11,
-  INADEQUATE_SECURITY: 12,
-} as const;
-
-/** Receives the parts of a response. Its methods are called in the order in which they are declared. */
-export interface ResponseReceiver {
-  /**
-   * The desired flow-control window for the response, in bytes. It applies only if it exceeds the HTTP/2 default, and
-   * `node:http2` ignores it.
-   */
-  readonly windowBytes?: number;
-  /**
-   * Receives the HTTP status and the headers of the response.
-   * @param isWhole true if the headers are also the trailers, so that nothing follows
-   */
-  headers(status: number, headers: ResponseHeaders, isWhole: boolean): void;
-  data(chunk: Buffer): void;
-  trailers(trailers: ResponseHeaders): void;
-  /** Called exactly once, after all other methods. */
-  ended(end: StreamEnd): void;
-}
 
 export interface Http2Stream {
   /** Cancels the stream, so that the server stops sending the response. */

@@ -2,8 +2,9 @@
  * An open connection that counts its calls. While it has calls, it keeps the process alive and sends a ping after a long silence.
  * If the ping is not acknowledged, the connection is destroyed with its calls.
  */
+import type { ResponseReceiver } from '@grevy/http2';
 import { KEEP_ALIVE_TIMEOUT_MS } from '../limits.js';
-import type { Http2Connection, Http2Stream, RequestHeaders, ResponseReceiver } from './http2-connection.js';
+import type { Http2Connection, Http2Stream, RequestHeaders } from './http2-connection.js';
 
 export class LiveConnection {
   #calls = 0;

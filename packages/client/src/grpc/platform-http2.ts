@@ -7,16 +7,9 @@ import {
 } from 'node:http2';
 import type { Socket } from 'node:net';
 import { holdBack } from '@grevy/runtime/memory';
+import { ErrorCode, type HeaderFields, type ResponseReceiver } from '@grevy/http2';
 import { MAX_STREAMS_PER_CONNECTION } from '../limits.js';
-import {
-  Http2ErrorCode,
-  type Http2Connection,
-  type Http2Framing,
-  type Http2Stream,
-  type RequestHeaders,
-  type ResponseHeaders,
-  type ResponseReceiver,
-} from './http2-connection.js';
+import type { Http2Connection, Http2Framing, Http2Stream, RequestHeaders } from './http2-connection.js';
 
 /** The flag of a HEADERS frame with which a stream ends (RFC 9113, section 6.2). */
 const END_STREAM = 0x1;
@@ -64,21 +57,23 @@ class PlatformConnection implements Http2Connection {
     if (this.#requests >= MAX_STREAMS_PER_CONNECTION) this.close();
     let error: Error | undefined;
     stream.on('response', (fields: IncomingHttpHeaders, flags: number) => {
-      receiver.headers(Number(fields[':status']), fields as ResponseHeaders, (flags & END_STREAM) !== 0);
+      receiver.headers(Number(fields[':status']), fields as HeaderFields, (flags & END_STREAM) !== 0);
       // The listener is added only here, because Node.js might otherwise emit data before the headers.
       stream.on('data', (chunk: Buffer) => receiver.data(chunk));
     });
-    stream.on('trailers', (fields: IncomingHttpHeaders) => receiver.trailers(fields as ResponseHeaders));
+    stream.on('trailers', (fields: IncomingHttpHeaders) => receiver.trailers(fields as HeaderFields));
     stream.on('error', (cause: Error) => (error = cause));
-    stream.on('close', () =>
+    const handle = new PlatformStream(stream);
+    stream.on('close', () => {
+      for (const chunk of handle.unread()) receiver.data(chunk);
       receiver.ended({
-        errorCode: stream.rstCode ?? Http2ErrorCode.NO_ERROR,
+        errorCode: stream.rstCode ?? ErrorCode.NO_ERROR,
         ...(error === undefined ? {} : { error }),
         isConnectionLost: this.socket.destroyed || this.session.destroyed,
-      }),
-    );
+      });
+    });
     stream.end(body);
-    return new PlatformStream(stream);
+    return handle;
   }
 
   ping(onAnswer: () => void): void {
@@ -106,22 +101,31 @@ class PlatformConnection implements Http2Connection {
 
 class PlatformStream implements Http2Stream {
   /** The function that ends the current pause. It is set only while the stream is paused. */
-  #release: (() => void) | undefined;
+  #release: (() => Buffer | undefined) | undefined;
 
   constructor(private readonly stream: ClientHttp2Stream) {}
 
   cancel(): void {
-    this.stream.close(Http2ErrorCode.CANCEL);
+    this.stream.close(ErrorCode.CANCEL);
   }
 
   pause(): void {
+    if (this.stream.destroyed) return;
     this.stream.pause();
     this.#release ??= holdBack(this.stream);
   }
 
   resume(): void {
+    if (this.stream.destroyed) return;
     this.#release?.();
     this.#release = undefined;
     this.stream.resume();
+  }
+
+  /** Yields the data that a closed stream has not emitted. It may have jobs, which would stay locked if they were discarded. */
+  *unread(): Generator<Buffer> {
+    while (this.stream.readableLength > 0) yield this.stream.read() as Buffer;
+    const held = this.#release?.();
+    if (held !== undefined) yield held;
   }
 }

@@ -58,11 +58,6 @@ class InProcessTransport implements Transport {
       Buffer.isBuffer(answer) ? Buffer.from(answer) : (JSON.parse(JSON.stringify(answer)) as object),
     );
 
-  // `userTask` and `suspension` are aliases of `restCall`. They are kept for custom transports that were written for version 1.0,
-  // which forward only these two methods.
-  readonly userTask = this.restCall;
-  readonly suspension = this.restCall;
-
   stream<N extends keyof ServerStreamingCalls>(
     name: N,
     request: ServerStreamingCalls[N]['request'],

@@ -6,6 +6,7 @@
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { fetchWithin, HttpFailure } from '@grevy/runtime/outgoing';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { CredentialsProvider } from '../credentials-provider.js';
 import type { GatewayError } from '../gateway-error.js';
 import { DEFAULT_TOKEN_LIFETIME_MS, MAX_TOKEN_RESPONSE_BYTES, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
@@ -126,17 +127,10 @@ export class OAuthCredentials implements CredentialsProvider {
 }
 
 function tokenOf(text: string): AccessToken | undefined {
-  try {
-    const answer: unknown = JSON.parse(text);
-    if (typeof answer !== 'object' || answer === null || !('access_token' in answer)) return undefined;
-    const accessToken = answer.access_token;
-    const tokenType = 'token_type' in answer ? answer.token_type : 'Bearer';
-    const lifetimeMs = lifetimeMsOf('expires_in' in answer ? answer.expires_in : undefined);
-    if (typeof accessToken !== 'string' || typeof tokenType !== 'string') return undefined;
-    return { accessToken, tokenType, expiryMs: Date.now() + lifetimeMs };
-  } catch {
-    return undefined;
-  }
+  const answer = (tryParseJson(text) ?? {}) as Readonly<Record<string, unknown>>;
+  const { access_token: accessToken, token_type: tokenType = 'Bearer', expires_in: expiresIn } = answer;
+  if (typeof accessToken !== 'string' || typeof tokenType !== 'string') return undefined;
+  return { accessToken, tokenType, expiryMs: Date.now() + lifetimeMsOf(expiresIn) };
 }
 
 /** Converts `expires_in` to ms. Issuers may omit the field or send it as a string. */

@@ -20,11 +20,6 @@ interface Route<N extends RestCallName> {
   /** How the response's body is read. Without this field, the body is ignored. */
   readonly response?: 'json' | 'bytes';
   readonly isIdempotent?: true;
-  /**
-   * The name of the `Transport` method that version 1.0 had for this call. It is used for custom transports that were written for
-   * 1.0.
-   */
-  readonly member?: 'userTask' | 'suspension';
 }
 
 const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
@@ -126,11 +121,7 @@ export class RestCaller {
   }
 
   #inProcess<N extends RestCallName>(name: N, request: RestCalls[N]): Send | undefined {
-    const { transport } = this;
-    if (transport === undefined || this.settings.restAddress !== undefined) return undefined;
-    const { member = 'restCall' } = ROUTES[name];
-    // The cast is safe because the route names the transport method whose parameters fit the call.
-    const send = (transport[member] ?? transport.restCall) as Transport['restCall'];
+    const send = this.settings.restAddress === undefined ? this.transport?.restCall : undefined;
     return send && ((attempt) => send(name, request, attempt));
   }
 
@@ -154,12 +145,9 @@ export class RestCaller {
   }
 }
 
-/**
- * Returns the call's name for hooks and errors. The internal call `CancelWithOptions` is reported as `CancelProcessInstance`. See
- * `CallName` for why the cast is needed.
- */
+/** Returns the call's name for hooks and errors. The internal call `CancelWithOptions` is reported as `CancelProcessInstance`. */
 function publicName(name: RestCallName): CallName {
-  return name === 'CancelWithOptions' ? 'CancelProcessInstance' : (name as CallName);
+  return name === 'CancelWithOptions' ? 'CancelProcessInstance' : name;
 }
 
 function userTask(method: RestRequest['method'], end: string): Route<UserTaskCallName> {
@@ -170,7 +158,6 @@ function userTask(method: RestRequest['method'], end: string): Route<UserTaskCal
       body,
     }),
     response: 'json',
-    member: 'userTask',
   };
 }
 
@@ -182,7 +169,6 @@ function suspension(end: string): Route<SuspensionCallName> {
       // The property is omitted when it is false, because Camunda does not support it.
       body: JSON.stringify(includeCalledInstances ? { includeCalledInstances } : {}),
     }),
-    member: 'suspension',
   };
 }
 

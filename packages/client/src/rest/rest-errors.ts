@@ -1,5 +1,6 @@
 /** Turns the problems of the REST API (RFC 9457) into the errors that calls over gRPC have. */
 import { isProxyFailure } from '@grevy/protocol/proxy-failure';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { GatewayError, type StatusName } from '../gateway-error.js';
 
 const CODES: Readonly<Record<number, StatusName>> = {
@@ -35,10 +36,6 @@ export function errorOfResponse(
 
 /** Parses the body, or returns undefined if it is not a JSON object. */
 export function parsedObject(body: Uint8Array): Readonly<Record<string, unknown>> | undefined {
-  try {
-    const json: unknown = JSON.parse(new TextDecoder().decode(body));
-    return typeof json === 'object' && json !== null ? { ...json } : undefined;
-  } catch {
-    return undefined;
-  }
+  const json = tryParseJson(new TextDecoder().decode(body));
+  return typeof json === 'object' && json !== null ? { ...json } : undefined;
 }

@@ -22,7 +22,7 @@ export type VariableEdit = {
 interface EditOptions {
   /**
    * Whether to recompute the values that running steps and called processes have copied from the edited variables, for example
-   * through input mappings.
+   * through input mappings. The default is true.
    */
   readonly refreshCopies?: boolean;
   /** Whether to apply a change that would otherwise be rejected as a likely mistake. */
@@ -72,12 +72,14 @@ export interface KeptValue {
   readonly elementId: string;
   readonly scopeKey: string;
   readonly count: number;
-  /** Whether the option `refreshCopies` would update this value. */
+  /** Whether only `refreshCopies: false` keeps this value from being updated. */
   readonly isRefreshable: boolean;
   /** The affected items of a multi-instance activity, and their problem. It is set only for such an activity. */
   readonly rows?: { readonly problem: string; readonly names: readonly string[]; readonly count: number };
   /** True if it is not certain that this place still has the old value. */
   readonly isUncertain?: boolean;
+  /** True if a called process gives the old value back to its caller when it ends. */
+  readonly isReturned?: boolean;
 }
 
 interface EditReport {
@@ -146,7 +148,11 @@ export function variableEditsCall(
 }
 
 /** Builds the request body. Only the edits are serialized with the application's JSON mapper. */
-function bodyOf(options: object, edits: readonly VariableEdit[], mapper: JsonMapper): string {
+function bodyOf(
+  { refreshCopies = true, ...options }: EditOptions & Record<string, unknown>,
+  edits: readonly VariableEdit[],
+  mapper: JsonMapper,
+): string {
   const items = edits.map(({ scopeKey, ...edit }) => {
     // JSON would omit an undefined `expected`, which would silently skip the check.
     if ('expected' in edit && edit.expected === undefined)
@@ -156,8 +162,8 @@ function bodyOf(options: object, edits: readonly VariableEdit[], mapper: JsonMap
       ...(scopeKey !== undefined && { scopeKey: keyText(scopeKey, 'scopeKey') }),
     });
   });
-  const members = JSON.stringify(options).slice(1, -1);
-  return `{"edits":[${items.join(',')}]${members === '' ? '' : `,${members}`}}`;
+  // The default is sent too, because a gateway of 1.7 has the opposite one.
+  return `{"edits":[${items.join(',')}],${JSON.stringify({ ...options, refreshCopies }).slice(1)}`;
 }
 
 function keyText(key: Int64Input, name: string): string {

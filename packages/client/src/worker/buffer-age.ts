@@ -34,14 +34,18 @@ export class BufferAge {
     return this.runtime.monotonicMs() - Math.max(this.#deadline - this.#freshLeadMs, this.#emptyAtMs);
   }
 
+  read(job: ActivatedJob): void {
+    this.#deadline = Number(job.deadline);
+    this.#freshLeadMs = Math.max(this.#freshLeadMs, this.#deadline - this.runtime.monotonicMs());
+  }
+
   /** Passes the jobs of the stream on, and observes when they are read. */
   async *observe(jobs: AsyncIterable<ActivatedJob>): AsyncGenerator<ActivatedJob> {
     this.#checkLater();
     try {
       for await (const job of jobs) {
         const readMs = this.runtime.monotonicMs();
-        this.#deadline = Number(job.deadline);
-        this.#freshLeadMs = Math.max(this.#freshLeadMs, this.#deadline - readMs);
+        this.read(job);
         this.#isBusy = true;
         yield job;
         this.#isBusy = false;

@@ -14,6 +14,7 @@ import type {
   StreamActivatedJobsRequest,
   ThrowErrorRequest,
 } from '@grevy/protocol/gateway-messages/client';
+import type { JobReference } from './job-reference.js';
 
 /** A job result in which the variables of the elements may be objects. */
 export type JobResultInput = Omit<JobResult, 'activateElements'> & {
@@ -22,16 +23,6 @@ export type JobResultInput = Omit<JobResult, 'activateElements'> & {
     readonly variables?: AnyVariables;
   }[];
 };
-
-/** Identifies a job in a request. The lease token, if there is one, also identifies the activation. */
-export interface JobReference {
-  readonly jobKey: string;
-  readonly jobLeaseToken?: string;
-}
-
-export function referenceTo({ key, jobLeaseToken }: ActivatedJob): JobReference {
-  return jobLeaseToken === undefined ? { jobKey: key } : { jobKey: key, jobLeaseToken };
-}
 
 export interface JobGateway {
   readonly jsonMapper: JsonMapper;

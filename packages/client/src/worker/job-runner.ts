@@ -11,7 +11,8 @@ import { WAITED_LEASE_SHARE, YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { DEFAULT_RETRY_POLICY, type RetryPolicy } from '../retry-policy.js';
 import { failureOf, JobContext, type JobFailure } from './job-context.js';
-import { type JobGateway, referenceTo } from './job-gateway.js';
+import type { JobGateway } from './job-gateway.js';
+import { yieldOf } from './job-reference.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 import { LazyAbort } from './lazy-abort.js';
 import { renewLease, restartLease } from './lease-renewal.js';
@@ -251,13 +252,18 @@ export class JobRunner {
    * Yields a job with its retries unchanged, so that it can be activated again at once. If this fails, the job waits for its
    * lease to end.
    */
-  async #yieldJob({ job, done }: HeldJob, reason: Error): Promise<void> {
+  async #yieldJob({ job, done, useless, leaseStartMs }: HeldJob, reason: Error): Promise<void> {
     done.abort();
+    const { runtime, timeoutMs } = this.settings;
+    // Once the lease is over, another worker may have the job, and a yield would take it away from that worker.
+    const isLost =
+      useless.aborted || runtime.monotonicMs() - leaseStartMs > timeoutMs * WAITED_LEASE_SHARE.abandoned;
     try {
-      await this.gateway.failJob(
-        { ...referenceTo(job), retries: job.retries, errorMessage: reason.message },
-        { timeoutMs: YIELD_TIMEOUT_MS, retry: false },
-      );
+      if (!isLost)
+        await this.gateway.failJob(yieldOf(job, reason.message), {
+          timeoutMs: YIELD_TIMEOUT_MS,
+          retry: false,
+        });
     } catch (error) {
       this.settings.onError(error, job);
     }

@@ -5,6 +5,7 @@
  * the gateway pushes to other workers.
  */
 import { sleep } from '@grevy/runtime/sleep';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { GatewayError } from '../gateway-error.js';
 import { QUIET_STREAM_MS, READ_AHEAD_MS, STABLE_STREAM_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
@@ -66,6 +67,11 @@ export class JobStream {
   readonly #readAhead = (): number =>
     Math.floor(Math.min(this.capacity.free / 2, this.#recentJobs(this.settings.runtime.monotonicMs())));
 
+  /** A stopped worker does not wait for capacity, so that its stream ends at once. */
+  get #isFull(): boolean {
+    return this.capacity.free < 1 && !this.stopped.aborted;
+  }
+
   #recentJobs(nowMs: number): number {
     return this.#recent.jobs * Math.exp((this.#recent.atMs - nowMs) / READ_AHEAD_MS);
   }
@@ -92,14 +98,14 @@ export class JobStream {
     for await (const job of age.observe(jobs)) {
       // Wait for a free job slot and take it. No `await` lies between the last check and `take`, so a concurrent poll cannot take
       // the slot first.
-      while (this.capacity.free < 1) await this.capacity.changed();
+      while (this.#isFull) await this.capacity.changed();
       this.capacity.take();
       const atMs = runtime.monotonicMs();
       if (atMs - this.#recent.atMs > QUIET_STREAM_MS) this.onEndOfQuiet();
       this.#recent = { jobs: this.#recentJobs(atMs) + 1, atMs };
       this.accept(job, age.ofLastJobMs);
       if (this.capacity.free > 0) continue;
-      while (this.capacity.free < 1) await this.capacity.changed();
+      while (this.#isFull) await this.capacity.changed();
       // The worker was full and did not read the stream. Jobs that the gateway could not push in that time can only be found by a
       // poll.
       this.onGap();
@@ -110,7 +116,5 @@ export class JobStream {
 /** Whether the stream has ended because its configured lifetime or its token has expired. */
 function isEndOfLife(error: unknown): boolean {
   if (!(error instanceof GatewayError)) return false;
-  const hasTokenExpired =
-    error.code === 'UNAUTHENTICATED' && error.message.includes('of this stream has expired');
-  return error.code === 'DEADLINE_EXCEEDED' || hasTokenExpired;
+  return error.code === 'DEADLINE_EXCEEDED' || errorReasonOf(error.description)?.kind === 'TOKEN_EXPIRED';
 }

@@ -4,12 +4,13 @@
  * The worker keeps retrying while the gateway is unreachable, and resumes when it is back.
  */
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
-import { sleep } from '@grevy/runtime/sleep';
 import { sharedSignal, unlessAborted } from '../abort-signals.js';
+import { YIELD_TIMEOUT_MS } from '../limits.js';
 import { PLATFORM_RUNTIME } from '../platform-runtime.js';
 import type { JobTypes } from '../typed/model-types.js';
 import type { JobType } from '../typed/names.js';
 import type { Literal } from '../typed/variables.js';
+import { waitAtMost } from '../wait-at-most.js';
 import type { JobGateway } from './job-gateway.js';
 import { JobPoller } from './job-poller.js';
 import { JobRunner } from './job-runner.js';
@@ -33,7 +34,8 @@ export class JobWorker<
   readonly #stopped = new AbortController();
   readonly #capacity: WorkerCapacity;
   readonly #runner: JobRunner;
-  readonly #drained: Promise<void>;
+  /** Resolves when the worker's poll and stream have ended, and their unread jobs are yielded. */
+  readonly #intake: Promise<unknown>;
   readonly #gaveUp = new AbortController();
   readonly #unfinished: ActivatedJob[] = [];
   /** Resolves when the worker has ended. */
@@ -47,8 +49,8 @@ export class JobWorker<
     this.#capacity = new WorkerCapacity(maxJobsActive, (active) => metrics.jobsActive?.(active));
     this.#runner = new JobRunner(gateway, this.#settings, this.#capacity);
     if (options.signal?.aborted === true) this.#stop();
-    this.#drained = this.#run(gateway);
-    this.closed = unlessAborted(this.#drained, this.#gaveUp.signal).catch((error: unknown) => {
+    this.#intake = this.#takeJobs(gateway);
+    this.closed = unlessAborted(this.#drain(), this.#gaveUp.signal).catch((error: unknown) => {
       if (!this.#gaveUp.signal.aborted) throw error;
     });
     const stop = (): void => this.#stop();
@@ -71,7 +73,8 @@ export class JobWorker<
   }
 
   /**
-   * Stops taking jobs, and resolves when the worker's remaining jobs are handled and reported.
+   * Stops taking jobs, and resolves when the worker's remaining jobs are handled and reported. Jobs that are still on their way
+   * to the worker, or wait in the buffer of its stream, are yielded at once.
    *
    * At the deadline, unstarted jobs are yielded to the gateway. Running handlers have their signals aborted, and their jobs
    * become available when their leases end.
@@ -85,12 +88,12 @@ export class JobWorker<
   }
 
   async #giveUpAfter(deadlineMs: number): Promise<void> {
-    const isClosed = new AbortController();
-    void this.closed.then(() => isClosed.abort());
-    await sleep(this.#settings.runtime, deadlineMs, isClosed.signal);
-    if (isClosed.signal.aborted) return;
+    const { runtime } = this.#settings;
+    if (await waitAtMost(runtime, deadlineMs, this.closed)) return;
     const error = new Error(`The worker was closed, and the job was not finished within ${deadlineMs} ms`);
+    const intake = waitAtMost(runtime, YIELD_TIMEOUT_MS, this.#intake);
     this.#unfinished.push(...(await this.#runner.abandon(error)));
+    await intake;
     this.#gaveUp.abort();
   }
 
@@ -99,7 +102,12 @@ export class JobWorker<
     this.#capacity.wake();
   }
 
-  async #run(gateway: JobGateway): Promise<void> {
+  async #drain(): Promise<void> {
+    await this.#intake;
+    while (this.#capacity.active > 0) await this.#capacity.changed();
+  }
+
+  #takeJobs(gateway: JobGateway): Promise<unknown> {
     const { signal } = this.#stopped;
     const runner = this.#runner;
     const stream = this.#settings.hasStream
@@ -121,7 +129,6 @@ export class JobWorker<
       () => stream?.isSupported ?? false,
       (jobs) => runner.accept(jobs, 'poll'),
     );
-    await Promise.all([stream?.run(), poller.run()]);
-    while (this.#capacity.active > 0) await this.#capacity.changed();
+    return Promise.all([stream?.run(), poller.run()]);
   }
 }

@@ -8,7 +8,8 @@ import { sleep } from '@grevy/runtime/sleep';
 import { GatewayError } from '../gateway-error.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import { WAITED_LEASE_SHARE } from '../limits.js';
-import { type JobGateway, referenceTo } from './job-gateway.js';
+import type { JobGateway } from './job-gateway.js';
+import { referenceTo } from './job-reference.js';
 import type { JobWorkerSettings } from './job-worker-options.js';
 
 /** Renews a job's lease periodically until `stopped` is aborted, the job is lost, or the renewal time limit is reached. */

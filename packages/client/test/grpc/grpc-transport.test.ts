@@ -358,6 +358,7 @@ describe('TLS', () => {
     [{ address: 'gateway.test:' }, 'gateway.test', { servername: 'gateway.test' }],
     [{ address: 'grpcs://[::1]' }, '::1', {}],
     [{ address: 'gateway.test', authority: 'other.test' }, 'gateway.test', { servername: 'other.test' }],
+    [{ address: 'gateway.test', authority: '10.0.0.7' }, 'gateway.test', { host: '10.0.0.7' }],
   ])('with %j connects to %s and checks %j', async (options, host, name) => {
     const { headers } = await transportOf(options).call();
     const [socket, secured] = sockets;

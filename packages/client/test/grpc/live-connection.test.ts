@@ -1,5 +1,6 @@
+import type { ResponseReceiver } from '@grevy/http2';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import type { Http2Connection, ResponseReceiver } from '../../src/grpc/http2-connection.js';
+import type { Http2Connection } from '../../src/grpc/http2-connection.js';
 import { LiveConnection } from '../../src/grpc/live-connection.js';
 import { KEEP_ALIVE_TIMEOUT_MS } from '../../src/limits.js';
 

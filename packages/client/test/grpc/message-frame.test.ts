@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { framed, MessageReader } from '../../src/grpc/message-frame.js';
 
 const LIMIT = 1_000;
 
-it('messages are found however their bytes are cut', () => {
+it('messages are found however their bytes are cut', async () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 8 });
-  fc.assert(
+  await fc.assert(
     fc.property(messages, fc.array(fc.nat(30)), (sent, cuts) => {
       const reader = new MessageReader(LIMIT);
       let rest = Buffer.concat(sent.map((message) => framed(message, LIMIT)));

@@ -11,6 +11,7 @@ import type { ClusterSettings } from '../cluster-settings.js';
 import { clusterExistsError, readFromAnyReplica } from '../bootstrap-configuration.js';
 import { ConfigurationStream } from '../configuration/configuration-stream.js';
 import { untilAnswered, type WaitingOptions } from '../jetstream/until-answered.js';
+import { contactPointsOf } from '../nats/server-configuration.js';
 import {
   brokerOf,
   dimensionsOf,
@@ -23,6 +24,9 @@ import {
 import { writeAdmissionRecord, type AdmissionRecord } from './admission-record.js';
 import { admissionVerdict, type Candidate } from './admission-rules.js';
 import { PeerDiscovery } from './peer-discovery.js';
+
+const NO_CONTACT_POINTS =
+  'zeebe.broker.cluster.initialContactPoints is empty, so this broker finds the others only if they name it';
 
 export interface AdmissionOptions {
   readonly settings: ClusterSettings;
@@ -82,7 +86,10 @@ export class Admission {
         sinceContactMs: nowMs - (contactMs ?? nowMs),
       });
       if (verdict.kind === 'refuse') throw new ClusterError('SETTINGS', verdict.reason);
-      if (verdict.kind === 'wait') throw new Error(verdict.reason);
+      if (verdict.kind === 'wait') {
+        const isAlone = peers.length === 0 && contactPointsOf(settings).length === 0;
+        throw new Error(isAlone ? `${verdict.reason}; ${NO_CONTACT_POINTS}` : verdict.reason);
+      }
       return Promise.resolve(verdict.kind);
     };
     const decision = await untilAnswered('a majority of the brokers', attempt, waiting);

@@ -3,9 +3,9 @@
  *
  * Invariants:
  *  1. A command names an epoch, and only the leader of that epoch takes it.
- *  2. Soon after a failover, the requests that the previous leader has not answered end as OUTCOME_UNKNOWN. A leader that has
- *     stepped down gracefully gets much more time, so that a planned transfer costs clients only a pause.
- *  3. Every job stream is open at every reachable broker, and so is every subscription, except at brokers before 1.7.
+ *  2. A request whose response is lost gets it from the next leader (open-requests.ts), and no job is lost on its way here
+ *     (lost-jobs.ts). Until the cluster has feature level 13, such a request ends as OUTCOME_UNKNOWN soon after the failover.
+ *  3. Every job stream is open at every reachable broker, and so is every subscription.
  *  4. No broker is sent a command that it cannot read: it would lose the whole packet, with the commands of others in it.
  */
 import {
@@ -19,7 +19,6 @@ import {
   type JobStreamHandle,
   type JobStreamSpec,
   LATEST_FEATURE_LEVEL,
-  PassedRequests,
   type PushedJob,
   requiredFeatureLevel,
   type Respond,
@@ -32,8 +31,10 @@ import type { ClusteredBroker } from '@grevy/broker';
 import { sendWithin } from '@grevy/runtime';
 import { LAST_ANSWERS_MS, RECONNECT_MS, TRANSFER_ANSWERS_MS } from '../limits.js';
 import type { ClusterView, PartitionLeader } from './cluster-view.js';
+import { LostJobs } from './lost-jobs.js';
 import type { MemberChannel } from './member-channel.js';
 import type { MemberChannels } from './member-channels.js';
+import { OpenRequests, type Route } from './open-requests.js';
 
 type JobsAvailableListener = (jobType: string, partitionId: number) => void;
 
@@ -64,7 +65,8 @@ interface JobStream {
 
 export class ClusterBus implements Bus, CommandTarget {
   readonly offersJobs = true;
-  readonly #requests = new PassedRequests();
+  readonly #requests: OpenRequests;
+  readonly #lostJobs: LostJobs;
   readonly #peers = new Map<number, Peer>();
   readonly #streams = new Set<JobStream>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
@@ -74,9 +76,24 @@ export class ClusterBus implements Bus, CommandTarget {
   readonly #timers = new Set<Timer>();
   readonly #stopWatching: () => void;
   #own: ClusteredBroker['bus'] | undefined;
+  /** Whether the log names the gateway of each pushed job, which it does once the cluster has feature level 13. */
+  #logsPushes = false;
+  #hasStreamed = false;
   #isClosed = false;
 
   constructor(private readonly options: ClusterBusOptions) {
+    const { runtime, view } = options;
+    this.#requests = new OpenRequests({
+      runtime,
+      inquiryRoute: (partitionId) => {
+        const leader = view.leaders.get(partitionId);
+        const readsInquiries = leader && view.featureLevelOf(leader.nodeId) >= FEATURE_LEVELS.GREVY_2_0;
+        return readsInquiries === true ? this.#routeTo(partitionId, leader) : undefined;
+      },
+      activationLost: (inquiry) => void this.#lostJobs.activationLost(inquiry),
+    });
+    const { gatewayId } = this.#requests;
+    this.#lostJobs = new LostJobs({ gatewayId, runtime, bus: this });
     this.#stopWatching = options.view.onChange(() => this.#update());
   }
 
@@ -84,7 +101,7 @@ export class ClusterBus implements Bus, CommandTarget {
   joined(own: ClusteredBroker['bus']): void {
     this.#own = own;
     own.onJobsAvailable((jobType, partitionId) => this.#jobsAvailable(jobType, partitionId));
-    for (const stream of this.#streams) openAt(own, stream);
+    for (const stream of this.#streams) this.#openAt(own, stream);
   }
 
   topology(): ClusterTopology | undefined {
@@ -109,16 +126,14 @@ export class ClusterBus implements Bus, CommandTarget {
     return sendWithin(this, request, timeoutMs, this.options.runtime);
   }
 
-  submit<V extends ValueType>(request: CommandRequest<V>, respond: Respond): number | undefined {
-    const { view, nodeId } = this.options;
+  submit<V extends ValueType>(request: CommandRequest<V>, toSender: Respond): number | undefined {
+    const { view } = this.options;
+    const respond = namingUpgradeBlockers(toSender, view.topology);
     const { partitionId } = request;
+    if (request.inquiresAfter !== undefined) return this.#requests.inquire(request, respond);
     const leader = view.leaders.get(partitionId);
-    if (leader !== undefined && leader.nodeId === nodeId && this.#own !== undefined) {
-      this.options.onWork?.();
-      return this.#requests.pass(this.#own, request, respond);
-    }
-    const peer = leader && this.#peers.get(leader.nodeId);
-    if (leader === undefined || peer === undefined) {
+    const route = this.#routeTo(partitionId, leader);
+    if (leader === undefined || route === undefined) {
       const message = `Partition ${partitionId} has no leader.`;
       respond({ kind: 'failed', code: 'PARTITION_LEADER_MISMATCH', message });
       return undefined;
@@ -128,7 +143,8 @@ export class ClusterBus implements Bus, CommandTarget {
       respond(upgradeNotFinished());
       return undefined;
     }
-    return this.#requests.pass(peer.client, { ...request, epoch: epochOf(leader) }, respond);
+    if (route.target === this.#own) this.options.onWork?.();
+    return this.#requests.send(request, route, respond);
   }
 
   forget(requestId: number): void {
@@ -149,8 +165,9 @@ export class ClusterBus implements Bus, CommandTarget {
   openJobStream(spec: JobStreamSpec, push: (job: PushedJob) => Promise<boolean>): JobStreamHandle {
     const stream: JobStream = { spec, push, handles: new Map() };
     this.#streams.add(stream);
-    if (this.#own !== undefined) openAt(this.#own, stream);
-    for (const [nodeId, { client }] of this.#peers) this.#openAtPeer(nodeId, client, stream);
+    this.#hasStreamed ||= spec.isPollSubscription !== true;
+    if (this.#own !== undefined) this.#openAt(this.#own, stream);
+    for (const { client } of this.#peers.values()) this.#openAt(client, stream);
     return {
       close: () => {
         this.#streams.delete(stream);
@@ -162,13 +179,28 @@ export class ClusterBus implements Bus, CommandTarget {
   close(): void {
     this.#isClosed = true;
     this.#stopWatching();
+    this.#lostJobs.close();
+    this.#requests.close();
     for (const timer of this.#timers) timer.cancel();
     for (const { channel } of [...this.#peers.values()]) channel.close();
+  }
+
+  #routeTo(partitionId: number, leader: PartitionLeader | undefined): Route | undefined {
+    if (leader === undefined) return undefined;
+    const { view, nodeId } = this.options;
+    const target = leader.nodeId === nodeId ? this.#own : this.#peers.get(leader.nodeId)?.client;
+    // Only a log of feature level 13 can store tags.
+    const position =
+      view.topology?.lowerFeatureLevel === undefined
+        ? view.positionAt(leader.nodeId, partitionId)
+        : undefined;
+    return target && { target, epoch: epochOf(leader), position };
   }
 
   #update(): void {
     const { view, nodeId } = this.options;
     const { members, leaders } = view;
+    this.#noteUpgrade();
     for (const [peerId, { member, channel }] of [...this.#peers]) {
       if (members.get(peerId) !== member) channel.close();
     }
@@ -185,17 +217,30 @@ export class ClusterBus implements Bus, CommandTarget {
     }
   }
 
+  /** Once the leaders log their pushes, the streams are opened anew with this gateway's ID. */
+  #noteUpgrade(): void {
+    const { topology, leaders } = this.options.view;
+    const isReplicated = [...leaders.values()].some((leader) => epochOf(leader) !== undefined);
+    if (this.#logsPushes || !isReplicated || topology?.lowerFeatureLevel !== undefined) return;
+    this.#logsPushes = true;
+    for (const stream of this.#streams) {
+      for (const [target, handle] of stream.handles) {
+        this.#openAt(target, stream);
+        handle.close();
+      }
+    }
+  }
+
   /**
-   * Waits a while before failing the requests to a former leader. The new leader's heartbeat can overtake the former leader's
-   * last responses.
+   * Turns from a former leader to the new one. Requests without a tag cannot be inquired about, so they wait a while before they
+   * fail: the new leader's heartbeat can overtake the former leader's last responses.
    */
   #awaitLastAnswers(partitionId: number, former: PartitionLeader, epoch: number): void {
     // Probe the former leader. If its process has exited, the probe closes the channel, and the pending requests to it fail
     // without further waiting.
     this.#peers.get(former.nodeId)?.channel.signOfLife();
-    const giveUp = () => {
-      for (const { client } of this.#peers.values()) client.leaderIs(partitionId, epoch);
-    };
+    this.#requests.leaderIs(partitionId, epoch, 'tagged');
+    const giveUp = () => this.#requests.leaderIs(partitionId, epoch, 'all');
     this.#after(LAST_ANSWERS_MS, () => {
       if (this.options.view.isTransferred(partitionId, former.epoch))
         this.#after(TRANSFER_ANSWERS_MS, giveUp);
@@ -230,21 +275,26 @@ export class ClusterBus implements Bus, CommandTarget {
         if (!this.#isClosed && isThere && !this.#peers.has(nodeId)) this.#connect(nodeId, member);
       });
     });
-    for (const stream of this.#streams) this.#openAtPeer(nodeId, client, stream);
+    for (const stream of this.#streams) this.#openAt(client, stream);
     for (const [partitionId, leader] of view.leaders)
       if (leader.nodeId === nodeId) this.#reconnected(partitionId);
   }
 
-  /**
-   * Opens a job stream at another broker. The subscription of a long poll is sent in the same form, but not to a broker older
-   * than 1.7. That broker would mistake it for a real stream, and activate jobs for it.
-   */
-  #openAtPeer(nodeId: number, client: BusClient, stream: JobStream): void {
-    const knowsSubscriptions = this.options.view.featureLevelOf(nodeId) >= FEATURE_LEVELS.GREVY_1_7;
-    if (stream.spec.isPollSubscription !== true || knowsSubscriptions) openAt(client, stream);
+  #openAt(broker: StreamTarget, { spec, push, handles }: JobStream): void {
+    const handle =
+      this.#logsPushes && spec.isPollSubscription !== true
+        ? broker.openJobStream({ ...spec, gatewayId: this.#requests.gatewayId }, (job) =>
+            this.#lostJobs.pushed(job, push),
+          )
+        : broker.openJobStream(spec, push);
+    handles.set(broker, handle);
   }
 
   #reconnected(partitionId: number): void {
+    this.#requests.retry();
+    const position = this.options.view.earlierPosition(partitionId);
+    if (this.#logsPushes && this.#hasStreamed && position !== undefined)
+      void this.#lostJobs.pushesLost(partitionId, position);
     for (const listener of this.#reconnectListeners) listener(partitionId);
   }
 
@@ -253,11 +303,16 @@ export class ClusterBus implements Bus, CommandTarget {
   }
 }
 
+/** A leader that refuses a command during an upgrade does not say which brokers hold the upgrade up, so the bus adds that. */
+function namingUpgradeBlockers(respond: Respond, topology: ClusterTopology | undefined): Respond {
+  if (topology?.upgradeBlockers === undefined) return respond;
+  return (outcome) => {
+    const isRefused = outcome.kind === 'failed' && outcome.code === 'UPGRADE_NOT_FINISHED';
+    respond(isRefused ? upgradeNotFinished(topology) : outcome);
+  };
+}
+
 /** Returns the leader's epoch, or undefined for a single broker, which has no epochs. */
 function epochOf({ epoch }: PartitionLeader): number | undefined {
   return epoch === 0 ? undefined : epoch;
-}
-
-function openAt(broker: StreamTarget, { spec, push, handles }: JobStream): void {
-  handles.set(broker, broker.openJobStream(spec, push));
 }

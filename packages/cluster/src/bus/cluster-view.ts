@@ -16,7 +16,8 @@ import {
 } from '@grevy/protocol';
 import type { ClusterChannel } from '../cluster-channel.js';
 import { brokerIdsOf, versionOf, type AnnouncedCluster } from '../configuration/cluster-layout.js';
-import { GONE_AFTER_MS } from '../limits.js';
+import { GONE_AFTER_MS, LOST_PUSHES_HEARTBEATS } from '../limits.js';
+import { ClusterFeatureLevel } from '../roles/cluster-feature-level.js';
 import { decodeHeartbeat, type NodeHeartbeat, type PartitionHeartbeat } from '../roles/node-heartbeat.js';
 
 export interface PartitionLeader {
@@ -32,14 +33,14 @@ interface Node {
 
 export class ClusterView {
   readonly #nodes = new Map<number, Node>();
-  /** The feature level of each broker, by node ID. A broker that is down keeps the level that it announced last. */
-  readonly #featureLevels = new Map<number, number>();
-  #featureLevel: number = FEATURE_LEVELS.INITIAL;
+  readonly #featureLevel = new ClusterFeatureLevel();
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
   /** For each partition, the last epoch whose leader stepped down gracefully, after writing all its commands to the log. */
   readonly #transferredEpochs = new Map<number, number>();
+  /** For each partition, the positions in the last heartbeats of its leaders, oldest first. */
+  readonly #recentPositions = new Map<number, readonly number[]>();
   #topology: ClusterTopology | undefined;
   /** The newest announced configuration; undefined while the cluster has its initial one. */
   #changed: AnnouncedCluster | undefined;
@@ -83,6 +84,17 @@ export class ClusterView {
     return epoch <= (this.#transferredEpochs.get(partitionId) ?? -1);
   }
 
+  /** See `PartitionHeartbeat.position`. */
+  positionAt(nodeId: number, partitionId: number): number | undefined {
+    return this.#nodes.get(nodeId)?.heartbeat.partitions.find((each) => each.partitionId === partitionId)
+      ?.position;
+  }
+
+  /** The position that a partition had some seconds before its leader was last heard; undefined if no leader has reported one. */
+  earlierPosition(partitionId: number): number | undefined {
+    return this.#recentPositions.get(partitionId)?.[0];
+  }
+
   /** The highest feature level that a broker can read. */
   featureLevelOf(nodeId: number): number {
     return this.#nodes.get(nodeId)?.heartbeat.featureLevel ?? FEATURE_LEVELS.INITIAL;
@@ -102,11 +114,15 @@ export class ClusterView {
   #heard(heartbeat: NodeHeartbeat): void {
     const { nodeId } = heartbeat;
     const heardMs = this.runtime.monotonicMs();
-    for (const { partitionId, epoch, finalEntry } of heartbeat.partitions) {
+    for (const { partitionId, epoch, finalEntry, position } of heartbeat.partitions) {
+      if (position !== undefined) {
+        const recent = this.#recentPositions.get(partitionId) ?? [];
+        this.#recentPositions.set(partitionId, [...recent, position].slice(-LOST_PUSHES_HEARTBEATS));
+      }
       if (finalEntry !== undefined && !this.isTransferred(partitionId, epoch))
         this.#transferredEpochs.set(partitionId, epoch);
     }
-    this.#featureLevels.set(nodeId, heartbeat.featureLevel ?? FEATURE_LEVELS.INITIAL);
+    const hasNewLevel = this.#featureLevel.heard(heartbeat);
     const node = this.#nodes.get(nodeId);
     if (node === undefined) {
       this.#nodes.set(nodeId, { heartbeat, heardMs, timer: this.#watch(nodeId, GONE_AFTER_MS) });
@@ -115,7 +131,7 @@ export class ClusterView {
     }
     const hasChanged = !isShownAlike(node.heartbeat, heartbeat);
     Object.assign(node, { heartbeat, heardMs });
-    if (hasChanged) this.#update();
+    if (hasChanged || hasNewLevel) this.#update();
   }
 
   /** Removes a broker from the view once it has been silent for too long. */
@@ -140,12 +156,14 @@ export class ClusterView {
     const brokerIds = cluster === undefined ? [] : brokerIdsOf(cluster);
     const members = heartbeats.filter(({ nodeId }) => brokerIds.includes(nodeId));
     this.#leaders = leadersOf(members);
-    const levels = brokerIds.flatMap((nodeId) => this.#featureLevels.get(nodeId) ?? []);
-    if (levels.length > 0 && levels.length === brokerIds.length) this.#featureLevel = Math.min(...levels);
-    const level = this.#featureLevel < LATEST_FEATURE_LEVEL && { lowerFeatureLevel: this.#featureLevel };
+    const lowerFeatureLevel = Math.max(this.#featureLevel.stored, this.#featureLevel.readableBy(brokerIds));
+    const upgrade = lowerFeatureLevel < LATEST_FEATURE_LEVEL && {
+      lowerFeatureLevel,
+      upgradeBlockers: this.#featureLevel.blockersAmong(brokerIds),
+    };
     const topology =
       cluster && members.length > 0
-        ? { ...topologyOf(cluster, members, this.#leaders), ...level }
+        ? { ...topologyOf(cluster, members, this.#leaders), ...upgrade }
         : undefined;
     // A restarted broker counts as a change too, because its new process needs new channels.
     const shown = JSON.stringify([topology, heartbeats.map(({ member }) => member)]);

@@ -4,7 +4,7 @@
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
-import { outageOf } from '@grevy/protocol/outage';
+import { cutOffWarning, outageOf } from '@grevy/protocol/outage';
 import { DOWN_BROKER_FIRST_LINE_MS, DOWN_BROKER_LINE_MS } from '../limits.js';
 import type { ClusterView } from './cluster-view.js';
 
@@ -48,7 +48,14 @@ export class DownBrokerLog {
   #warnAfter(delayMs: number, nodeId: number): void {
     const warn = (): void => {
       this.#reportedIds.add(nodeId);
-      this.logger.warn({}, `Broker ${nodeId} is down: this process receives no heartbeats from it`);
+      const [down, up] = [this.#timers.size, this.view.topology?.brokers.length ?? 0];
+      const cutOff = cutOffWarning('This process', down, down + up);
+      this.logger.warn(
+        {},
+        cutOff === undefined
+          ? `Broker ${nodeId} is down: this process receives no heartbeats from it`
+          : `Broker ${nodeId} is down or unreachable: no heartbeats arrive. ${cutOff}`,
+      );
       this.#warnAfter(DOWN_BROKER_LINE_MS, nodeId);
     };
     this.#timers.set(nodeId, this.runtime.after(delayMs, warn));

@@ -19,6 +19,7 @@ export class MemberChannel implements Channel {
   #received = 0;
   #isOpener = false;
   #isClosed = false;
+  isReopened: Promise<boolean> | undefined;
 
   /**
    * Creates one end of a channel.
@@ -42,6 +43,10 @@ export class MemberChannel implements Channel {
 
   onClosed(listener: (arrived?: number) => void): void {
     this.#closedListeners.add(listener);
+  }
+
+  get isClosed(): boolean {
+    return this.#isClosed;
   }
 
   /** Announces the new channel to the other side. */

@@ -4,12 +4,15 @@
  *     call.<to>.<from>.<number>             frames from the side that has opened the channel
  *     answer.<to>.<from>.<number>           frames from the other side
  *     lost.<to>.<from>.<number>.<sent>      the notice that a `call` frame had no subscriber
+ *
+ * Invariant: a process has at most one channel from each other process, and takes no frame of an older channel after a newer one
+ * has opened. So a request arrives before any inquiry about it, or never (ADR 120).
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Channel, Runtime, Timer } from '@grevy/protocol';
-import { afterAligned } from '@grevy/runtime';
+import { afterAligned, BoundedMap } from '@grevy/runtime';
 import type { ClusterChannel } from '../cluster-channel.js';
-import { CHANNEL_SIGN_MS, CHANNEL_SILENCE_MS, GONE_AFTER_MS } from '../limits.js';
+import { CHANNEL_SIGN_MS, CHANNEL_SILENCE_MS, GONE_AFTER_MS, MAX_REMEMBERED_MEMBERS } from '../limits.js';
 import { closingFrame, hasContent, isClosing, isOpening, MemberChannel } from './member-channel.js';
 
 export interface MemberChannelsOptions {
@@ -22,16 +25,19 @@ export interface MemberChannelsOptions {
   readonly onWork?: () => void;
 }
 
+/** The newest channel that another process has opened. It is kept after it has closed, until that process counts as gone. */
 interface Accepted {
-  readonly member: string;
   readonly channel: MemberChannel;
+  readonly settleReopened: (isReopened: boolean) => void;
   heardMs: number;
 }
 
 export class MemberChannels {
   /** The channels that this process has opened, keyed by the other process and the channel's number. */
   readonly #opened = new Map<string, MemberChannel>();
+  /** The incoming channels, and the highest number that a channel has had, by the other process. */
   readonly #accepted = new Map<string, Accepted>();
+  readonly #newestNumbers = new BoundedMap<string, number>(MAX_REMEMBERED_MEMBERS);
   readonly #subscriptions: (() => void)[] = [];
   #lastNumber = 0;
   #timer: Timer | undefined;
@@ -58,8 +64,10 @@ export class MemberChannels {
   get links(): readonly string[] {
     const { member, runtime } = this.options;
     const nowMs = runtime.monotonicMs();
-    const live = [...this.#accepted.values()].filter(({ heardMs }) => nowMs - heardMs < GONE_AFTER_MS);
-    return [...new Set([member, ...live.map((each) => each.member)])];
+    const live = [...this.#accepted].filter(
+      ([, { channel, heardMs }]) => !channel.isClosed && nowMs - heardMs < GONE_AFTER_MS,
+    );
+    return [...new Set([member, ...live.map(([other]) => other)])];
   }
 
   /** Accepts the channels that other processes open. Call this before announcing this process to them. */
@@ -93,30 +101,42 @@ export class MemberChannels {
   close(): void {
     this.#timer?.cancel();
     for (const channel of [...this.#opened.values()]) channel.close();
-    for (const { channel } of [...this.#accepted.values()]) channel.close();
+    for (const other of [...this.#accepted.keys()]) this.#end(other, false);
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
   #called(subject: string, frame: Uint8Array, accept: (channel: Channel) => void): void {
     const { other, number } = endsOf(subject);
     const { member, runtime, channel: cluster } = this.options;
-    const name = `${other}.${number}`;
     const answer = (bytes: Uint8Array) => cluster.publish(`answer.${other}.${member}.${number}`, bytes);
-    let accepted = this.#accepted.get(name);
-    if (accepted === undefined) {
-      if (!isOpening(frame)) {
-        if (!isClosing(frame)) answer(closingFrame());
-        return;
-      }
+    if (isOpening(frame) && Number(number) > (this.#newestNumbers.get(other) ?? 0)) {
+      this.#end(other, true);
+      this.#newestNumbers.set(other, Number(number));
       const channel = new MemberChannel(answer, (error) => this.#unreadable(other, error));
-      accepted = { member: other, channel, heardMs: 0 };
-      this.#accepted.set(name, accepted);
-      channel.onClosed(() => this.#accepted.delete(name));
+      channel.isReopened = new Promise((settleReopened) => {
+        this.#accepted.set(other, { channel, settleReopened, heardMs: 0 });
+      });
       accept(channel);
+    }
+    const accepted = this.#accepted.get(other);
+    if (
+      accepted === undefined ||
+      accepted.channel.isClosed ||
+      Number(number) !== this.#newestNumbers.get(other)
+    ) {
+      if (!isClosing(frame)) answer(closingFrame());
+      return;
     }
     accepted.heardMs = runtime.monotonicMs();
     if (hasContent(frame)) this.options.onWork?.();
     accepted.channel.receive(frame);
+  }
+
+  #end(other: string, isReopened: boolean): void {
+    const accepted = this.#accepted.get(other);
+    this.#accepted.delete(other);
+    accepted?.channel.close();
+    accepted?.settleReopened(isReopened);
   }
 
   #unreadable(other: string, error: unknown): void {
@@ -129,8 +149,8 @@ export class MemberChannels {
   #tick(): void {
     const { runtime } = this.options;
     this.sendSignsOfLife();
-    for (const { channel, heardMs } of [...this.#accepted.values()]) {
-      if (runtime.monotonicMs() - heardMs > CHANNEL_SILENCE_MS) channel.close();
+    for (const [other, { heardMs }] of [...this.#accepted]) {
+      if (runtime.monotonicMs() - heardMs > CHANNEL_SILENCE_MS) this.#end(other, false);
     }
     this.#timer = afterAligned(runtime, CHANNEL_SIGN_MS, () => this.#tick());
   }

@@ -12,7 +12,7 @@ const INITIAL_MULTIPLIERS = Buffer.from(
 ).swap64();
 
 const stateBytes = Buffer.alloc(4 * PACKET_BYTES);
-/** With a DataView, the hash is several times slower on Node.js 24. All supported platforms are little-endian. */
+/** With a DataView, the hash is several times slower. All supported platforms are little-endian. */
 const state = new Int32Array(stateBytes.buffer);
 const packetBytes = new Uint8Array(PACKET_BYTES);
 const packet = new DataView(packetBytes.buffer);

@@ -1,4 +1,5 @@
 /** Objects that are written once, in a replicated stream: one message for each, under `<subject>.<folder>.<name>`. */
+import type { StreamEntry } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import {
@@ -17,6 +18,7 @@ import {
   requestJetStream,
   WRONG_LAST_SEQUENCE,
 } from './jetstream-api.js';
+import { readFromLeader } from './read-subject.js';
 import { StreamErasure } from './stream-erasure.js';
 
 export class JetStreamObjects {
@@ -66,10 +68,11 @@ export class JetStreamObjects {
     if (expected === undefined) await purge({ filter });
     for (;;) {
       const message = await this.#message(filter);
-      if (message === undefined || (expected !== undefined && !message.bytes.equals(expected))) return;
+      if (message === undefined || (expected !== undefined && Buffer.compare(message.bytes, expected) !== 0))
+        return;
       // The purge removes only messages up to the one that was read, so it spares an object that has been stored under the same
       // name meanwhile.
-      await purge({ filter, seq: message.sequence + 1 });
+      await purge({ filter, seq: message.entry + 1 });
     }
   }
 
@@ -87,15 +90,10 @@ export class JetStreamObjects {
   }
 
   /** Reads a message from the stream's leader, because another replica may still have a removed object, or lack a new one. */
-  async #message(subject: string): Promise<{ bytes: Buffer; sequence: number } | undefined> {
-    try {
-      const { message } = await this.#request('MSG.GET', { last_by_subj: subject });
-      const { data, seq } = isObject(message) ? message : ({} as JsonObject);
-      return { bytes: Buffer.from(typeof data === 'string' ? data : '', 'base64'), sequence: Number(seq) };
-    } catch (error) {
-      if (isNoMessage(error)) return undefined;
-      throw error;
-    }
+  #message(subject: string): Promise<StreamEntry | undefined> {
+    return this.#withRetries(() =>
+      readFromLeader(this.connection, this.stream, { last_by_subj: subject }, OBJECT_REQUEST_TIMEOUT_MS),
+    );
   }
 
   #request(operation: string, body: JsonObject, timeoutMs = OBJECT_REQUEST_TIMEOUT_MS): Promise<JsonObject> {

@@ -8,7 +8,7 @@ import {
   type NodeConnectionOptions,
 } from '@nats-io/transport-node';
 import { messageOf } from '@grevy/protocol/message-of';
-import { pemOf } from '@grevy/runtime/text-file';
+import { pemOf } from '@grevy/runtime/pem';
 import { ClusterError } from '../cluster-error.js';
 import type { ExistingNats, MemberSettings, NatsLogin } from '../cluster-settings.js';
 import { isObject, JetStreamError, requestJetStream } from '../jetstream/jetstream-api.js';

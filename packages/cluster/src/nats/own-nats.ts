@@ -23,6 +23,7 @@ import type { WaitingOptions } from '../jetstream/until-answered.js';
 import { alertBrokers } from '../roles/alerts.js';
 import { hasChanged, hasSameDimensions, type StreamPlacement, type Voters } from '@grevy/scaling';
 import { CatchUp } from './catch-up.js';
+import { KnownBrokers } from './known-brokers.js';
 import type { NatsReport } from './nats-report.js';
 import { Refusals } from './refusals.js';
 import { dataOwnerOf, refuseOtherNode } from './same-node.js';
@@ -108,7 +109,10 @@ export async function startOwnNats(
   const onRestart = (): void => catchUp.again();
   const store = new StreamStore(directory, waiting);
   const { restoreId, isBound } = await installationOfBroker(settings, known.current, waiting);
-  const connected = await startConnected({ ...settings, restoreId }, role, runtime, {
+  const knownBrokers = await KnownBrokers.read(settings, known);
+  // A server without data gets no further routes, because NATS derives the size of a new cluster from their number.
+  const initialContactPoints = record.hasData ? knownBrokers.contactPoints : settings.initialContactPoints;
+  const connected = await startConnected({ ...settings, restoreId, initialContactPoints }, role, runtime, {
     isAdmitted,
     guard: store,
     onProblem: onWaiting,
@@ -120,6 +124,7 @@ export async function startOwnNats(
     isBound || isAdmitted ? undefined : new InstallationFollower(settings, connected, waiting);
   const channel = natsChannel(connection, channelPrefix(settings.clusterName));
   void system.onConnectionChange(() => alertBrokers(channel));
+  knownBrokers.follow(channel, system);
   const refusals = new Refusals(directory, runtime, onWaiting, connected.secret);
   const peers = new ReplicaPeers(nodeId, channel, known);
   const scrubber = new ReplicaScrubber(store, server, system, peers);
@@ -194,6 +199,7 @@ export async function startOwnNats(
       await installation?.stop();
       catchUp.close();
       await connected.close();
+      await knownBrokers.settled();
     },
   };
 }

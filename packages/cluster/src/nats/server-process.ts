@@ -1,8 +1,8 @@
 /** Starts the process of a `nats-server`, with the settings of Go's runtime that suit a server beside a broker (ADR 36). */
+import { availableParallelism } from 'node:os';
 import { spawn, type ChildProcess } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
-import { usableCores } from '@grevy/runtime';
 import {
   NATS_SERVER_CORE_SHARE,
   NATS_SERVER_HEAP_GROWTH_PERCENT,
@@ -15,11 +15,12 @@ const TIMER_SLACK_FILE = '/proc/self/timerslack_ns';
 const NS_PER_MS = 1_000_000;
 
 export function spawnServer(program: string, configuration: string, partitions: number): ChildProcess {
-  const { slackMs, minProcessors } = NATS_SERVER_TIMER_SLACK;
+  const { slackMs, spareProcessors } = NATS_SERVER_TIMER_SLACK;
+  const minProcessors = partitions + spareProcessors;
   const { base, perPartition } = NATS_SERVER_MEMORY_MIB;
   const hasTooFewProcessors = Number(process.env['GOMAXPROCS']) < minProcessors;
   const ownSlack = hasTooFewProcessors ? undefined : swapTimerSlack(String(slackMs * NS_PER_MS));
-  const share = Math.ceil(usableCores() * NATS_SERVER_CORE_SHARE);
+  const share = Math.ceil(availableParallelism() * NATS_SERVER_CORE_SHARE);
   try {
     // The server has its own process group, so that Ctrl+C reaches only the broker, which then stops the server.
     return spawn(program, ['-c', configuration], {

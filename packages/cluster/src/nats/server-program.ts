@@ -1,5 +1,7 @@
 /** Finds the `nats-server` program. */
 import { execFile } from 'node:child_process';
+import { homedir } from 'node:os';
+import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ClusterError } from '../cluster-error.js';
@@ -11,7 +13,9 @@ import { ClusterError } from '../cluster-error.js';
 const OLDEST = [2, 15, 0] as const;
 /** The version of `nats-server` whose files Grevy can read. NATS may use a different file format in any other version. */
 export const TESTED_MINOR_VERSION = '2.15';
-const WHERE_TO_GET = `Download ${TESTED_MINOR_VERSION}.x from https://github.com/nats-io/nats-server/releases, and put it on the PATH or set GREVY_NATS_SERVER to its path.`;
+/** The version that `grevy nats install` and `grevy demo --cluster` fetch. The image and CI have the same one. */
+export const PINNED_VERSION = `${TESTED_MINOR_VERSION}.3`;
+const WHERE_TO_GET = `Run "grevy nats install" to fetch it, or put ${TESTED_MINOR_VERSION}.x on the PATH, or set GREVY_NATS_SERVER to its path.`;
 const VERSION_TIMEOUT_MS = 10_000;
 
 /**
@@ -21,30 +25,44 @@ const VERSION_TIMEOUT_MS = 10_000;
 const PROGRAMS = ['grevy-nats-server', 'nats-server'] as const;
 
 /**
- * Finds the `nats-server` program.
- * @param path the configured path; if it is undefined, the PATH is searched
+ * Finds the `nats-server` program. It never fetches one.
+ * @param path the configured path; if it is undefined, the PATH is searched, and then the cache
  * @returns the program to run
  * @throws {ClusterError} NO_SERVER
  */
 export async function findServerProgram(path: string | undefined): Promise<string> {
-  const failures: unknown[] = [];
-  for (const program of path === undefined ? PROGRAMS : [path]) {
-    try {
-      refuseOld(program, await versionOf(program));
-      return program;
-    } catch (error) {
-      if (error instanceof ClusterError) throw error;
-      failures.push(error);
-    }
+  if (path !== undefined) return checkedProgram(path);
+  let problem = `A cluster needs nats-server ${TESTED_MINOR_VERSION} or newer, and none was found`;
+  for (const program of PROGRAMS) {
+    const version = await versionOf(program).catch(() => undefined);
+    if (version === undefined) continue;
+    if (!isTooOld(version)) return program;
+    problem = tooOldProblem(program, version);
+    break;
   }
-  const [cause] = failures;
-  throw new ClusterError(
-    'NO_SERVER',
-    path === undefined
-      ? `A cluster needs nats-server 2.15 or newer, and none was found. ${WHERE_TO_GET}`
-      : `The nats-server at ${path} does not start: ${messageOf(cause).trim()}. ${WHERE_TO_GET}`,
-    { cause },
-  );
+  if (await isPinnedVersion(cachedProgram())) return cachedProgram();
+  throw new ClusterError('NO_SERVER', `${problem}. ${WHERE_TO_GET}`);
+}
+
+async function checkedProgram(path: string): Promise<string> {
+  const advice = 'Correct GREVY_NATS_SERVER (grevy.nats.server), or remove it and run "grevy nats install".';
+  const version = await versionOf(path).catch((cause: unknown) => {
+    const problem = `The nats-server at ${path} does not start: ${messageOf(cause).trim()}`;
+    throw new ClusterError('NO_SERVER', `${problem}. ${advice}`, { cause });
+  });
+  if (isTooOld(version)) throw new ClusterError('NO_SERVER', `${tooOldProblem(path, version)}. ${advice}`);
+  return path;
+}
+
+/** Returns the path of the pinned version in the user's cache, whether or not it has been fetched. */
+export function cachedProgram(): string {
+  const cache = process.env['XDG_CACHE_HOME'] || resolve(homedir(), '.cache');
+  return resolve(cache, 'grevy', `nats-server-${PINNED_VERSION}`, 'nats-server');
+}
+
+/** Whether the program starts and reports the pinned version. */
+export async function isPinnedVersion(program: string): Promise<boolean> {
+  return (await versionOf(program).catch(() => '')).trim().endsWith(` v${PINNED_VERSION}`);
 }
 
 async function versionOf(program: string): Promise<string> {
@@ -70,10 +88,6 @@ export function isTooOld(text: string): boolean {
   return difference < 0;
 }
 
-function refuseOld(program: string, output: string): void {
-  if (!isTooOld(output)) return;
-  throw new ClusterError(
-    'NO_SERVER',
-    `${program} is ${output.trim()}, which can lose acknowledged records: use 2.15 or newer. ${WHERE_TO_GET}`,
-  );
+function tooOldProblem(program: string, version: string): string {
+  return `${program} is ${version.trim()}, which can lose acknowledged records: use ${TESTED_MINOR_VERSION} or newer`;
 }

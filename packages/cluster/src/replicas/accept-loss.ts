@@ -2,14 +2,13 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { type PartitionEnd, type PositionStore, replayToEnd } from '@grevy/broker';
-import { decodeRecords, isTrimmed, type PartitionLog } from '@grevy/log';
+import { decodeRecords, isTrimmed, type PartitionLog, readLog } from '@grevy/log';
 import { type Checkpoints, CheckpointStore } from '@grevy/store';
 import { ClusterError } from '../cluster-error.js';
 import { lostLog } from '../jetstream/lost-log.js';
 import type { Cluster } from '../open-cluster.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import { hasOtherBatch, readHighWaterMark } from './high-water-mark.js';
-import { readLog } from './read-log.js';
 import { sharedPositions } from './shared-positions.js';
 
 /**

@@ -14,7 +14,7 @@ import type { PartitionLog } from '@grevy/log';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { Housekeeping, staggerMs } from '@grevy/runtime';
 import type { LogSize } from '../jetstream/log-size.js';
-import { COMPACTION_SLICE_BYTES, SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
+import { COMPACTION_SLICE_BYTES, KEPT_LOG_MS, SNAPSHOT_SPACE_CHECK_BYTES } from '../limits.js';
 import type { SnapshotStore, StoredSnapshot } from '../snapshots/snapshot-store.js';
 import type { CheckpointCopy, ReplicaDisk } from './replica-disk.js';
 import type { SnapshotPeers } from './snapshot-peers.js';
@@ -31,6 +31,8 @@ export interface LogCompactionOptions {
   readonly takeCheckpoint: () => Promise<void>;
   /** Lowest position that an exporter or a replica still has to read. */
   readonly neededPosition: () => number;
+  /** The position of the last durable record. */
+  readonly lastPosition: () => number;
   readonly periodMs: number;
   /**
    * A snapshot is due when the log has grown by this many bytes since the last snapshot, and by more than that snapshot's size.
@@ -82,11 +84,18 @@ export class LogCompaction {
     this.#timer?.cancel();
   }
 
+  /** Plans a periodic compaction. It keeps the newest records, in which a gateway may have to look for a lost response. */
   #checkAfter(delayMs: number): void {
+    const { runtime, lastPosition } = this.#options;
+    const keptMs = Math.min(delayMs, KEPT_LOG_MS);
+    this.#timer = runtime.after(delayMs - keptMs, () => this.#compactAfter(keptMs, lastPosition() + 1));
+  }
+
+  #compactAfter(delayMs: number, keptPosition: number): void {
     const { runtime, periodMs, logger, log } = this.#options;
     this.#timer = runtime.after(delayMs, () => {
       const { partitionId } = log;
-      void this.#next(false)
+      void this.#next(false, keptPosition)
         .catch((error: unknown) => {
           if (this.#stopped.signal.aborted) return;
           logger.warn(
@@ -101,12 +110,12 @@ export class LogCompaction {
   }
 
   /** Runs one compaction at a time. */
-  #next(isWanted: boolean): Promise<void> {
-    this.#running = this.#running.catch(() => undefined).then(() => this.#compact(isWanted));
+  #next(isWanted: boolean, keptPosition = Infinity): Promise<void> {
+    this.#running = this.#running.catch(() => undefined).then(() => this.#compact(isWanted, keptPosition));
     return this.#running;
   }
 
-  async #compact(isWanted: boolean): Promise<void> {
+  async #compact(isWanted: boolean, keptPosition: number): Promise<void> {
     const { snapshots, logSize, compactionBytes } = this.#options;
     if (this.#stopped.signal.aborted) return;
     const newest = await snapshots.newest();
@@ -118,18 +127,18 @@ export class LogCompaction {
     } finally {
       // Compact even if no new snapshot was written. If the disk was too full for it, compacting up to the previous snapshot may
       // free enough space.
-      if (position !== undefined) await this.#deleteUpTo(position);
+      if (position !== undefined) await this.#deleteUpTo(position, keptPosition);
     }
   }
 
-  async #deleteUpTo(position: number): Promise<void> {
+  async #deleteUpTo(position: number, keptPosition: number): Promise<void> {
     const { snapshots, log, peers, neededPosition } = this.#options;
     if (this.#hasSuperseded && !peers.areDownloading) {
       await snapshots.deleteBefore(position);
       this.#hasSuperseded = false;
     }
     if (this.#stopped.signal.aborted) return;
-    for (const end of await this.#slicesBefore(Math.min(position + 1, neededPosition()))) {
+    for (const end of await this.#slicesBefore(Math.min(position + 1, keptPosition, neededPosition()))) {
       if (this.#stopped.signal.aborted) return;
       // `neededPosition()` is called again before each slice of the log is deleted, because a backup that needs these records may
       // have begun meanwhile.

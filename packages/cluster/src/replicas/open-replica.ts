@@ -18,7 +18,7 @@ import { untilCancelled } from '../until-cancelled.js';
 import { CheckpointFiles } from './checkpoint-files.js';
 import type { FillReadModel } from './read-model-gap.js';
 import type { ReplicaDisk } from './replica-disk.js';
-import { sharedPositions } from './shared-positions.js';
+import { positionsOfAdded, sharedPositions } from './shared-positions.js';
 import { StreamReplica } from './stream-replica.js';
 
 /** What the replicas of a broker have in common. */
@@ -95,7 +95,10 @@ async function openStreamReplica(
         },
         fillReadModel,
         membership,
-        sharedPositions: sharedPositions(metadata, partitionId),
+        sharedPositions:
+          partitionId > configuration.current.routing.messagePartitionCount
+            ? positionsOfAdded(metadata, partitionId, () => cluster.metadata(1))
+            : sharedPositions(metadata, partitionId),
         replicas: new ReplicaSet(configuration, partitionId, membership.nodeId),
         leadership,
       },

@@ -1,8 +1,7 @@
 /** Fills the gap in a read model whose records were compacted before the replica had read them. */
-import { decodeRecords, type PartitionLog } from '@grevy/log';
+import { decodeRecords, type PartitionLog, readLog } from '@grevy/log';
 import type { AnyRecord } from '@grevy/protocol';
 import type { Checkpoints } from '@grevy/store';
-import { readLog } from './read-log.js';
 
 export interface KnownPast {
   readonly partitionId: number;

@@ -21,7 +21,7 @@ import {
   type PositionStore,
 } from '@grevy/broker';
 import type { PartitionLog } from '@grevy/log';
-import type { ExportingOperation, RefusedRecordsOperation } from '@grevy/management';
+import { isConsent, type ExporterOperation, type ExportingOperation } from '@grevy/management';
 import { invariant, InvariantError, type Runtime, type Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import {
@@ -56,6 +56,7 @@ export class ReplicaExporting {
   #phase: PausablePhase = 'EXPORTING';
   #isSuspended = false;
   #isLeader = false;
+  #isDiskFull = false;
   #change: Promise<void> = Promise.resolve();
   #isChanging = false;
   #committedPosition = 0;
@@ -204,13 +205,19 @@ export class ReplicaExporting {
     });
   }
 
+  setDiskFull(isFull: boolean): void {
+    this.#isDiskFull = isFull;
+    this.#led?.setDiskFull(isFull);
+  }
+
   /**
-   * Retries or discards the refused records of one of the leader's exporters.
+   * Applies an operation to one of the leader's exporters. A consent is sent to all replicas, and followers ignore it.
    * @throws when this replica does not lead, or the exporter is blocked, paused or stopped
    */
-  async resolveRefused(operation: RefusedRecordsOperation): Promise<void> {
+  async operateExporter(operation: ExporterOperation): Promise<void> {
+    if (!this.#isLeader && isConsent(operation)) return;
     if (this.#led === undefined) throw new Error('The leader of the partition is changing; try again.');
-    await this.#led.resolveRefused(operation);
+    await this.#led.operateExporter(operation);
   }
 
   async metrics(): Promise<readonly object[]> {
@@ -246,6 +253,7 @@ export class ReplicaExporting {
     if (this.#isLeader) {
       this.#led = await this.#startLed();
       this.#led?.onCommandsStopped(() => this.#onAdmission());
+      this.#led?.setDiskFull(this.#isDiskFull);
       this.notifyCommitted(this.#committedPosition);
     } else {
       await this.#led?.close();
@@ -292,7 +300,7 @@ export class ReplicaExporting {
         confinesErrors: !isForEachReplica,
       },
       exporters: this.#specs(isForEachReplica),
-      settings,
+      settings: isForEachReplica ? { ...settings, forgetsMissing: true } : settings,
       timing: isForEachReplica ? { storePositionsIntervalMs: OWN_POSITIONS_PERIOD_MS } : {},
       committedPosition: this.#committedPosition,
       extent: () => extent,

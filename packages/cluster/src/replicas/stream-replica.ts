@@ -14,17 +14,19 @@ import {
   type ReplicaEnvironment,
   type SealedLog,
   type SealingSteps,
+  type PartitionFollower,
 } from '@grevy/broker';
-import type { LogBatch, LogWriter, PartitionLog } from '@grevy/log';
+import { type LogBatch, type LogWriter, type PartitionLog, readLog } from '@grevy/log';
 import { CheckpointCorruptionError, type Checkpoints } from '@grevy/store';
 import { join } from 'node:path';
 import {
   COMPACTION_LOG_BYTES,
   COMPACTION_PERIOD_MS,
+  JOB_TIMEOUT_GRACE_MS,
   REPLICA_STOP_TIMEOUT_MS,
   STREAM_BLOCK_BYTES,
 } from '../limits.js';
-import { loadEngineState, type EngineState } from '../roles/engine-state.js';
+import { loadEngineState } from '../roles/engine-state.js';
 import type { LeadershipSettings } from '../roles/leadership-settings.js';
 import type { Membership } from '../roles/membership.js';
 import type { ReplicaSet } from '../roles/replica-set.js';
@@ -34,7 +36,6 @@ import { CompactionBound } from './compaction-bound.js';
 import { LogCompaction, type LogCompactionOptions } from './log-compaction.js';
 import { fillReadModelGap, type FillReadModel } from './read-model-gap.js';
 import { LeaderLogMonitor, type LogStream } from './leader-log-monitor.js';
-import { readLog } from './read-log.js';
 import { ReplicaExporting } from './replica-exporting.js';
 import type { ReplicaDisk } from './replica-disk.js';
 import { ReplicaState } from './replica-state.js';
@@ -68,7 +69,7 @@ export class StreamReplica implements Replica {
   /** Compacts the log; set only while this replica leads. */
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
-  #following: EngineState | undefined;
+  #following: PartitionFollower | undefined;
   /** The first position of the log that the newest backup's checkpoint needs. */
   #backupPosition = 1;
 
@@ -139,8 +140,10 @@ export class StreamReplica implements Replica {
       },
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
+      position: () => processing.leader?.confirmedPosition,
       isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
       transfer: () => state.transfers.running[0],
+      featureLevel: () => processing.leader?.engine.state.featureLevel.current,
       isBlocked: () => processing.isBlocked,
       isHistoryFailing: () => exporting.isHistoryFailing,
       // A leader without a log monitor also counts as stalled, because it is stepping down and takes no commands.
@@ -339,11 +342,12 @@ export class StreamReplica implements Replica {
     });
     const state = await loadEngineState({
       ...options,
+      processing: { ...options.processing, jobTimeoutGraceMs: JOB_TIMEOUT_GRACE_MS },
       leader: { nodeId, member, version },
       listener: (ended) => ({ ...options.listener, failed: ended }),
       onPartition: (partition) => this.#leads(partition),
     });
-    this.#following = state;
+    this.#following = state.follower;
     return {
       get cursor() {
         return state.cursor;
@@ -401,6 +405,7 @@ export class StreamReplica implements Replica {
       transfers: this.#state.transfers,
       takeCheckpoint: () => partition.checkpoint(),
       neededPosition: () => this.#compactionBound.lowestPosition,
+      lastPosition: () => partition.confirmedPosition,
       periodMs: settings.checkpoints?.periodMs ?? COMPACTION_PERIOD_MS,
       compactionBytes: settings.log?.segmentBytes ?? COMPACTION_LOG_BYTES,
       runtime,

@@ -1,43 +1,42 @@
-/** The highest feature level that every broker of the cluster can read, as their heartbeats announce it (ADR 107). */
-import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
-import { brokerIdsOf, versionOf, type AnnouncedCluster } from '../configuration/cluster-layout.js';
+/** The feature level of a cluster, from the levels that its brokers can read and that its partitions have stored (ADR 107). */
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE, type UpgradeBlocker } from '@grevy/protocol';
+import type { NodeHeartbeat } from './node-heartbeat.js';
+
+export type AnnouncedLevels = Pick<NodeHeartbeat, 'nodeId' | 'member' | 'featureLevel' | 'partitions'>;
 
 export class ClusterFeatureLevel {
-  /** The feature level of each broker, by node ID. A broker that is down keeps the level that it announced last. */
-  readonly #announced = new Map<number, number>();
-  #level: number = FEATURE_LEVELS.INITIAL;
+  /** By node ID. A broker that is down keeps the levels that it announced last. */
+  readonly #brokers = new Map<number, { member: string; readable: number; stored: number }>();
 
-  constructor(
-    ownNodeId: number,
-    private cluster: AnnouncedCluster,
-  ) {
-    this.announced(ownNodeId, LATEST_FEATURE_LEVEL);
+  /** Returns whether the heartbeat has changed what is known. */
+  heard({ nodeId, member, featureLevel: readable = 0, partitions }: AnnouncedLevels): boolean {
+    const known = this.#brokers.get(nodeId);
+    // A stored level outlasts a leadership, but not a restart, after which the broker may have restored data.
+    const before = known?.member === member ? known.stored : 0;
+    const stored = Math.max(before, ...partitions.map(({ featureLevel = 0 }) => featureLevel));
+    this.#brokers.set(nodeId, { member, readable, stored });
+    return readable !== known?.readable || stored !== known.stored;
+  }
+
+  /** The highest level that a partition is known to have stored, and at least that of the previous release. */
+  get stored(): number {
+    const levels = [...this.#brokers.values()].map(({ stored }) => stored);
+    return Math.max(PREVIOUS_RELEASE.featureLevel, ...levels);
   }
 
   /**
-   * The feature level that all brokers of the cluster support. It stays at the lowest level until every broker has announced its
-   * own. Brokers that are not yet members of the cluster are ignored.
+   * Returns the highest level that all these brokers can read. A broker that has not been heard can read the stored level, because
+   * a partition stores a level only after every broker has announced it.
    */
-  get level(): number {
-    return this.#level;
+  readableBy(brokerIds: readonly number[]): number {
+    const levels = brokerIds.map((nodeId) => this.#brokers.get(nodeId)?.readable ?? this.stored);
+    return Math.max(PREVIOUS_RELEASE.featureLevel, Math.min(LATEST_FEATURE_LEVEL, ...levels));
   }
 
-  announced(nodeId: number, level: number = FEATURE_LEVELS.INITIAL): void {
-    if (this.#announced.get(nodeId) === level) return;
-    this.#announced.set(nodeId, level);
-    this.#update();
-  }
-
-  /** Takes an announced configuration, and ignores it if a newer version is known. */
-  configured(cluster: AnnouncedCluster): void {
-    if (versionOf(cluster) <= versionOf(this.cluster)) return;
-    this.cluster = cluster;
-    this.#update();
-  }
-
-  #update(): void {
-    const levels = brokerIdsOf(this.cluster).map((nodeId) => this.#announced.get(nodeId));
-    const known = levels.filter((level) => level !== undefined);
-    if (known.length === levels.length) this.#level = Math.min(LATEST_FEATURE_LEVEL, ...known);
+  /** Returns those of the brokers that have not announced the latest level. */
+  blockersAmong(brokerIds: readonly number[]): readonly UpgradeBlocker[] {
+    return brokerIds
+      .filter((nodeId) => (this.#brokers.get(nodeId)?.readable ?? 0) < LATEST_FEATURE_LEVEL)
+      .map((nodeId) => ({ nodeId, reason: this.#brokers.has(nodeId) ? 'OLDER' : 'UNHEARD' }));
   }
 }

@@ -12,7 +12,6 @@ import {
   type LogCursor,
   type LogWriter,
 } from '@grevy/log';
-import type { CheckpointStatus } from '@grevy/management';
 import type { Runtime } from '@grevy/protocol';
 import { STEP_DOWN_TIMEOUT_MS } from '../limits.js';
 import type { FollowingState, LeadingState } from './role-states.js';
@@ -46,7 +45,7 @@ export async function loadEngineState(options: EngineStateOptions): Promise<Engi
 
 export class EngineState implements FollowingState {
   constructor(
-    private readonly follower: PartitionFollower,
+    readonly follower: PartitionFollower,
     private readonly onPartition: EngineStateOptions['onPartition'],
     private readonly fenced: Promise<void>,
     private readonly runtime: Runtime,
@@ -62,18 +61,6 @@ export class EngineState implements FollowingState {
 
   backPressure(): Promise<void> | undefined {
     return this.follower.backPressure;
-  }
-
-  get checkpointStatus(): CheckpointStatus | undefined {
-    return this.follower.checkpointStatus;
-  }
-
-  get clock(): PartitionFollower['clock'] {
-    return this.follower.clock;
-  }
-
-  checkpoint(): Promise<void> {
-    return this.follower.checkpoint();
   }
 
   close(): Promise<void> {

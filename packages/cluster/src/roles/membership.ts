@@ -1,9 +1,14 @@
 /** Publishes this broker's heartbeats, and receives the heartbeats of the other brokers. */
-import { LATEST_FEATURE_LEVEL, NO_BYTES, type Runtime, type Timer } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, NO_BYTES, PREVIOUS_RELEASE, type Runtime, type Timer } from '@grevy/protocol';
 import { afterAligned } from '@grevy/runtime';
 import { type ConfigurationSource, isCopy } from '@grevy/scaling';
 import type { ClusterChannel } from '../cluster-channel.js';
-import { announcedCluster, type AnnouncedCluster } from '../configuration/cluster-layout.js';
+import {
+  announcedCluster,
+  type AnnouncedCluster,
+  brokerIdsOf,
+  versionOf,
+} from '../configuration/cluster-layout.js';
 import { HEARTBEAT_MS, IDLE_HEARTBEAT_MS, MIN_ELECTION_TIMEOUT_FOR_IDLE_MS } from '../limits.js';
 import { onAlert } from './alerts.js';
 import { ClusterFeatureLevel } from './cluster-feature-level.js';
@@ -75,7 +80,10 @@ export class Membership {
   /** Decides when to send fewer heartbeats; undefined if the rate is never reduced. */
   readonly #rate: HeartbeatRate | undefined;
   readonly #processes: ProcessFailureDetector;
-  readonly #featureLevel: ClusterFeatureLevel;
+  readonly #featureLevels = new ClusterFeatureLevel();
+  /** The newest configuration that this broker has, or that another one has announced. */
+  #newestCluster: AnnouncedCluster;
+  #featureLevel: number = PREVIOUS_RELEASE.featureLevel;
   readonly #stopFollowing: (() => void) | undefined;
   /**
    * Whether the broker was started in copy mode, in which a restored installation has no external effects. The value is read only
@@ -105,10 +113,13 @@ export class Membership {
     this.#rate = mayIdle ? new HeartbeatRate() : undefined;
     this.#cluster = configuration === undefined ? { shape, layout } : announcedCluster(configuration.current);
     this.#isCopy = isCopy(configuration?.current);
-    this.#featureLevel = new ClusterFeatureLevel(options.nodeId, this.#cluster);
+    this.#newestCluster = this.#cluster;
+    const { nodeId, member } = options;
+    this.#featureLevels.heard({ nodeId, member, featureLevel: LATEST_FEATURE_LEVEL, partitions: [] });
+    this.#updateFeatureLevel(this.#cluster);
     this.#stopFollowing = configuration?.onChange(() => {
       this.#cluster = announcedCluster(configuration.current);
-      this.#featureLevel.configured(this.#cluster);
+      this.#updateFeatureLevel(this.#cluster);
       this.announce();
     });
     this.#processes = new ProcessFailureDetector({
@@ -149,7 +160,7 @@ export class Membership {
 
   /** The highest feature level that every broker can read. */
   get clusterFeatureLevel(): number {
-    return this.#featureLevel.level;
+    return this.#featureLevel;
   }
 
   /** Whether this broker is ineligible to lead partitions. */
@@ -263,6 +274,7 @@ export class Membership {
     this.#rate?.reports(partitions);
     const heartbeat: NodeHeartbeat = {
       ...this.identity,
+      route: this.#options.route,
       wallMs: runtime.now(),
       featureLevel: LATEST_FEATURE_LEVEL,
       configurationVersion: appliedVersion?.() ?? configuration?.current.version,
@@ -286,14 +298,20 @@ export class Membership {
       );
   }
 
+  #updateFeatureLevel(cluster: AnnouncedCluster): void {
+    if (versionOf(cluster) > versionOf(this.#newestCluster)) this.#newestCluster = cluster;
+    this.#featureLevel = this.#featureLevels.readableBy(brokerIdsOf(this.#newestCluster));
+  }
+
   #heard(bytes: Uint8Array): void {
     const heartbeat = decodeHeartbeat(bytes);
     if (heartbeat === undefined) return;
-    this.#featureLevel.configured(heartbeat);
+    if (heartbeat.member === this.member || heartbeat.nodeId !== this.nodeId)
+      this.#featureLevels.heard(heartbeat);
+    this.#updateFeatureLevel(heartbeat);
     if (heartbeat.member === this.member) this.#fitness = heartbeat.fitness;
     if (heartbeat.nodeId === this.nodeId) return;
     this.#processes.heard(heartbeat.nodeId);
-    this.#featureLevel.announced(heartbeat.nodeId, heartbeat.featureLevel);
     for (const listener of this.#listeners) listener(heartbeat);
     if (heartbeat.isIdle === true) return;
     this.#rate?.heardBusyBroker(this.#options.runtime.monotonicMs());

@@ -25,6 +25,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly epoch: number;
   /** The last entry of the log that the replica has read or written. */
   readonly entry: number;
+  /** The last durable position of a leader's log, after which its gateways' next requests lie (ADR 120). Leaders of 1.7.0 do not announce it. */
+  readonly position?: number | undefined;
   /** The broker that is to lead next; a leader that steps down names it. */
   readonly successor?: number;
   /** The number of the last log entry in the leader's epoch. A leader reports it if it steps down with no appends in flight. */
@@ -43,6 +45,8 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isCaughtUp?: boolean;
   /** Set only while a change of the cluster adds or removes this replica. */
   readonly change?: 'JOINING' | 'LEAVING';
+  /** The feature level that a leader's partition has stored. Leaders of 1.7.0 do not announce it. */
+  readonly featureLevel?: number | undefined;
   /** The snapshot that a follower is downloading, or that a leader is uploading. */
   readonly transfer?: TransferProgress | undefined;
 }
@@ -70,6 +74,11 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   /** The address that is advertised to clients. */
   readonly host: string;
   readonly port: number;
+  /**
+   * Where other brokers reach this broker's `nats-server`. Without an advertised address, that is the port at the IP address from
+   * which it has connected. Releases before 2.0 omit this.
+   */
+  readonly route?: { readonly advertised: string | undefined; readonly port: number } | undefined;
   /** The broker's wall time when it sent the heartbeat. */
   readonly wallMs?: number;
   /** The highest feature level that the broker can read. If it is absent, the broker reads only the initial level. */

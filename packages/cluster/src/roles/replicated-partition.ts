@@ -30,28 +30,20 @@ import type { Membership } from './membership.js';
 import type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './node-heartbeat.js';
 import { PreferredLeader } from './preferred-leader.js';
 import { ReplayPause } from './replay-pause.js';
+import { readProbes, type ReplicaProbes } from './replica-probes.js';
 import { ReplicaRanking } from './replica-ranking.js';
 import type { ReplicaSet } from './replica-set.js';
 import type { FollowingState, LeadingState } from './role-states.js';
 import { Successors } from './successors.js';
 
-export interface ReplicatedPartitionOptions extends LeaderFailureDetectorSettings, LeadershipSettings {
+export interface ReplicatedPartitionOptions
+  extends LeaderFailureDetectorSettings, LeadershipSettings, ReplicaProbes {
   readonly log: PartitionLog;
   readonly membership: Membership;
   readonly replicas: ReplicaSet;
   readonly runtime: Runtime;
   /** Loads the state of the newest checkpoint, or an empty state if there is none. */
   readonly load: () => Promise<FollowingState>;
-  /** Returns the first position of the log that this replica still needs. */
-  readonly neededPosition?: () => number;
-  /** Whether the replica temporarily accepts no commands. */
-  readonly isUnhealthy?: () => boolean;
-  /** See `PartitionHeartbeat.isBlocked`. */
-  readonly isBlocked?: () => boolean;
-  readonly isHistoryFailing?: () => boolean;
-  /** See `PartitionHeartbeat.isStalled`. */
-  readonly isStalled?: () => boolean;
-  readonly transfer?: () => PartitionHeartbeat['transfer'];
   /** Moves the leaders of the partition's streams to this machine. */
   readonly claimStreams?: () => void;
   /** Called when the leader steps down because of a fault. */
@@ -464,7 +456,7 @@ export class ReplicatedPartition {
   }
 
   #heartbeat(): PartitionHeartbeat {
-    const { log, neededPosition, isUnhealthy, isBlocked, pausable, replicas, runtime } = this.#options;
+    const { log, pausable, replicas, runtime } = this.#options;
     // Only a leader whose broker is shutting down names its successor. If it steps down for a leadership transfer or because its
     // replica is removed, the configured order of the replicas decides who leads next.
     const isStopping =
@@ -473,23 +465,18 @@ export class ReplicatedPartition {
       ? this.#successors.best(replicas.electable, runtime.monotonicMs())
       : undefined;
     const leadershipTransfer = this.#role === 'resigned' ? this.#leadershipTransfer : undefined;
-    const transfer = this.#options.transfer?.();
     return {
       partitionId: log.partitionId,
       role: this.#role,
       epoch: this.#epoch,
       entry: this.#writer?.confirmed?.entry ?? this.#entry,
       isCaughtUp: this.#isCaughtUp,
-      ...(transfer === undefined ? {} : { transfer }),
+      ...readProbes(this.#options, this.#role),
       ...(replicas.ownState === 'ACTIVE' ? {} : { change: replicas.ownState }),
       ...pausable?.pauses(),
       ...(successor === undefined ? {} : { successor }),
       ...(leadershipTransfer?.epoch === this.#epoch ? { finalEntry: leadershipTransfer.entry } : {}),
-      ...(neededPosition === undefined ? {} : { neededPosition: neededPosition() }),
-      ...(this.isLeaderless || isUnhealthy?.() === true ? { isUnhealthy: true } : {}),
-      ...(this.#role === 'leader' && this.#options.isStalled?.() === true ? { isStalled: true } : {}),
-      ...(isBlocked?.() === true ? { isBlocked: true } : {}),
-      ...(this.#options.isHistoryFailing?.() === true ? { isHistoryFailing: true } : {}),
+      ...(this.isLeaderless ? { isUnhealthy: true } : {}),
     };
   }
 }

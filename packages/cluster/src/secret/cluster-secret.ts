@@ -3,7 +3,7 @@
  * change to the secret's file.
  */
 import { readFile } from 'node:fs/promises';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import type { Runtime } from '@grevy/protocol';
 import type { MemberSettings } from '../cluster-settings.js';
 import { MIN_SECRET_LENGTH, SECRET_FILE_PERIOD_MS } from '../limits.js';

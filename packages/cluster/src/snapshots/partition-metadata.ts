@@ -4,7 +4,8 @@
  */
 import type { NatsConnection } from '@nats-io/transport-node';
 import { channelPrefix } from '../cluster-channel.js';
-import { isNoMessage, isObject, readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
+import { readAnswer, requestJetStream } from '../jetstream/jetstream-api.js';
+import { readFromLeader } from '../jetstream/read-subject.js';
 import { REQUEST_TIMEOUT_MS } from '../limits.js';
 
 export interface PartitionMetadata {
@@ -27,17 +28,8 @@ export class JetStreamPartitionMetadata implements PartitionMetadata {
   ) {}
 
   async read(name: string): Promise<Uint8Array | undefined> {
-    const subject = `${this.subject}.${name}`;
-    try {
-      const answer = await requestJetStream(this.connection, `STREAM.MSG.GET.${this.stream}`, {
-        last_by_subj: subject,
-      });
-      const data = isObject(answer['message']) ? answer['message']['data'] : undefined;
-      return Buffer.from(typeof data === 'string' ? data : '', 'base64');
-    } catch (error) {
-      if (isNoMessage(error)) return undefined;
-      throw error;
-    }
+    const wanted = { last_by_subj: `${this.subject}.${name}` };
+    return (await readFromLeader(this.connection, this.stream, wanted))?.bytes;
   }
 
   async write(name: string, bytes: Uint8Array): Promise<void> {

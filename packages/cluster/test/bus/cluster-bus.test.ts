@@ -74,7 +74,7 @@ it.each([
   bus.forget(local);
   expect([1, 2, 3].map((partitionId) => bus.post({ partitionId }))).toEqual([false, true, true]);
   expect([own.submit, own.forget, remote.submit, remote.post].map(requestsOf)).toEqual([
-    [{ partitionId: 1 }],
+    [{ partitionId: 1, epoch }],
     [7],
     [{ partitionId: 2, epoch }],
     [{ partitionId: 2, epoch }],
@@ -91,14 +91,14 @@ it.each([
 
 it('keeps each job stream open at every broker, also after a restart, until it is closed', () => {
   const { bus, own, remote, hear } = twoBrokers();
-  const early = bus.openJobStream('early');
+  const early = bus.openJobStream({ jobType: 'early' });
   bus.joined(own);
-  const late = bus.openJobStream('late');
+  const late = bus.openJobStream({ jobType: 'late' });
   early.close();
   hear(1, 'restarted');
   late.close();
   const closings = ({ openJobStream: { mock } }) =>
-    mock.calls.map(([spec], at) => `${spec} ${mock.results[at].value.close.mock.calls.length}`);
+    mock.calls.map(([spec], at) => `${spec.jobType} ${mock.results[at].value.close.mock.calls.length}`);
   expect(closings(own)).toEqual(['early 1', 'late 1']);
   expect(closings(remote)).toEqual(['early 1', 'late 0', 'late 1']);
 });

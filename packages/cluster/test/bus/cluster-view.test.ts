@@ -1,5 +1,5 @@
 /** The topology follows the newest configuration that any broker announces. */
-import { LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test, vi } from 'vitest';
 import { ClusterView } from '../../src/bus/cluster-view.js';
@@ -22,7 +22,14 @@ function listening() {
   const view = new ClusterView(channel, runtime);
   const hear = (nodeId, announced) => {
     const identity = { nodeId, member: `m${nodeId}`, version: '8.9.0', host: 'host', port: 1 };
-    listener({ bytes: encodeHeartbeat({ ...identity, partitions: [], ...announced }) });
+    listener({
+      bytes: encodeHeartbeat({
+        ...identity,
+        featureLevel: LATEST_FEATURE_LEVEL,
+        partitions: [],
+        ...announced,
+      }),
+    });
   };
   return { view, runtime, hear, listed: () => view.topology.brokers.map(({ nodeId }) => nodeId) };
 }
@@ -60,7 +67,7 @@ test('a gateway forgets the configuration of a cluster once all brokers of a res
   expect(view.topology.routing).toEqual(routing);
   hear(0, FOUNDED);
 
-  expect(view.topology).toEqual({ ...FOUNDED.shape, lowerFeatureLevel: 1, brokers: expect.any(Array) });
+  expect(view.topology).toEqual({ ...FOUNDED.shape, brokers: expect.any(Array) });
 });
 
 test('a gateway that outlives its cluster follows a restored copy, until its last broker was released', () => {
@@ -87,15 +94,30 @@ test('the topology shows a replica as joining until its broker says that it has 
   expect(view.topology.brokers[0].partitions[0].change).toBeUndefined();
 });
 
-test('the topology names a lower feature level until every broker has announced the latest one', () => {
+test('the topology names the brokers that keep it at the level of the previous release', () => {
   const { view, hear } = listening();
-  const upgraded = { ...FOUNDED, member: 'upgraded', featureLevel: LATEST_FEATURE_LEVEL };
+  const { featureLevel } = PREVIOUS_RELEASE;
+  const waitingFor = (reason) => ({
+    lowerFeatureLevel: featureLevel,
+    upgradeBlockers: [{ nodeId: 1, reason }],
+  });
 
-  hear(0, upgraded);
-  expect(view.topology.lowerFeatureLevel).toBe(1);
-  hear(1, { ...FOUNDED, featureLevel: 3 });
-  expect(view.topology.lowerFeatureLevel).toBe(3);
-  hear(1, upgraded);
+  hear(0, FOUNDED);
+  expect(view.topology).toMatchObject(waitingFor('UNHEARD'));
+  hear(1, { ...FOUNDED, featureLevel });
+  expect(view.topology).toMatchObject(waitingFor('OLDER'));
+  hear(1, { ...FOUNDED, member: 'upgraded' });
+
+  expect(view.topology).not.toHaveProperty('lowerFeatureLevel');
+  expect(view.topology).not.toHaveProperty('upgradeBlockers');
+});
+
+test('a gateway that starts while a broker is down uses the level that a leader has stored', () => {
+  const { view, hear } = listening();
+
+  hear(0, { ...FOUNDED, partitions: [LEADER] });
+  expect(view.topology.lowerFeatureLevel).toBe(PREVIOUS_RELEASE.featureLevel);
+  hear(0, { ...FOUNDED, partitions: [{ ...LEADER, featureLevel: LATEST_FEATURE_LEVEL }] });
 
   expect(view.topology).not.toHaveProperty('lowerFeatureLevel');
 });

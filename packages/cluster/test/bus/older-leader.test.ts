@@ -7,7 +7,7 @@ import {
   upgradeNotFinished,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { drive, VirtualRuntime } from '@grevy/runtime';
+import { VirtualRuntime } from '@grevy/runtime';
 import { expect, it } from 'vitest';
 import { clusteredGateway } from '../../src/clustered-gateway.js';
 import { encodeHeartbeat } from '../../src/roles/node-heartbeat.js';
@@ -15,10 +15,9 @@ import { encodeHeartbeat } from '../../src/roles/node-heartbeat.js';
 /** A gateway whose only partition is led by a broker that announces this level, from `connect` on. */
 function clusterOf(featureLevel) {
   const listeners = new Map();
-  const published = [];
   const runtime = new VirtualRuntime();
   const channel = {
-    publish: (_subject, bytes) => published.push(Buffer.from(bytes)),
+    publish: () => undefined,
     request: () => Promise.resolve({ kind: 'nobody' }),
     subscribe: (subject, listener) => (listeners.set(subject, listener), () => undefined),
   };
@@ -34,7 +33,7 @@ function clusterOf(featureLevel) {
     partitions: [{ partitionId: 1, role: 'leader', epoch: 1, entry: 0 }],
   };
   const connect = () => listeners.get('beat')({ bytes: encodeHeartbeat(heartbeat) });
-  return { bus, runtime, published, connect };
+  return { bus, connect };
 }
 
 function gatewayOf(featureLevel) {
@@ -59,40 +58,29 @@ const NEW_COMMANDS = [
 it.each(NEW_COMMANDS)(
   'a command with a new %s is sent only to a leader that can read it',
   (_kind, ...command) => {
-    expect(gatewayOf(undefined)(...command)).toEqual(upgradeNotFinished());
-    expect(gatewayOf(FEATURE_LEVELS.ENGINE_OF_8_9 - 1)(...command)).toEqual(upgradeNotFinished());
+    expect(gatewayOf(FEATURE_LEVELS.ENGINE_OF_8_9 - 1)(...command)).toMatchObject({
+      code: 'UPGRADE_NOT_FINISHED',
+      message: expect.stringContaining('while broker 0 runs an older version'),
+    });
     expect(gatewayOf(LATEST_FEATURE_LEVEL)(...command)).toBe('sent');
   },
 );
+
+it('a refusal does not call a broker old that is only down', () => {
+  const upgradeBlockers = [
+    { nodeId: 1, reason: 'OLDER' },
+    { nodeId: 2, reason: 'UNHEARD' },
+  ];
+  expect(upgradeNotFinished({ upgradeBlockers }).message).toContain(
+    'while broker 1 runs an older version and broker 2 is down and its version is unknown.',
+  );
+});
 
 it('a command without anything new is sent to an older leader', () => {
   expect(gatewayOf(undefined)('PROCESS_INSTANCE_CREATION', 'CREATE', { bpmnProcessId: 'order' })).toBe(
     'sent',
   );
 });
-
-it.each([
-  [FEATURE_LEVELS.GREVY_1_6, ['early-stream', 'late-stream']],
-  [FEATURE_LEVELS.GREVY_1_7, ['early-stream', 'early-subscription', 'late-stream', 'late-subscription']],
-])(
-  'a broker of level %i gets only %j, because 1.6.0 would lock jobs for a subscription',
-  async (level, expected) => {
-    const { bus, runtime, published, connect } = clusterOf(level);
-    const open = (when) => {
-      bus.openJobStream({ jobType: `${when}-stream` }, () => Promise.resolve(true));
-      bus.openJobStream({ jobType: `${when}-subscription`, isPollSubscription: true }, () =>
-        Promise.resolve(true),
-      );
-    };
-
-    open('early');
-    connect();
-    open('late');
-    await drive(runtime, new Promise((resolve) => runtime.after(10, resolve)), 1000);
-
-    expect(String(Buffer.concat(published)).match(/(early|late)-\w+/g)).toEqual(expected);
-  },
-);
 
 it('a command for a partition without a leader fails at once', () => {
   expect(gatewayOf(LATEST_FEATURE_LEVEL)('JOB', 'COMPLETE', {}, 2)).toMatchObject({

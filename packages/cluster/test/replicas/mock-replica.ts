@@ -24,7 +24,7 @@ export const checkpointAt = (position: number) => ({
 /** The file of such a checkpoint contains only its position. Any other text is damage. */
 export function mockCheckpoints() {
   const openStores = new Set();
-  const verifier = replace(childProcess, 'execFile', (_program, _arguments, done) => done(null));
+  const verifier = replace(childProcess, 'execFile', (_program, _arguments, _options, done) => done(null));
   replace(CheckpointStore, 'open', (directory) => {
     mkdirSync(directory, { recursive: true });
     const position = Number(readFileSync(join(directory, 'data.mdb'), { flag: 'a+' }));
@@ -50,7 +50,7 @@ export function mockDirectors() {
   replace(ExporterDirector, 'open', async (options) => {
     const group = options.log.confinesErrors ? 'led' : 'own';
     const director = {
-      ...mocks('operate', 'resolveRefused', 'onCommandsStopped', 'onStatusChange'),
+      ...mocks('operate', 'operateExporter', 'setDiskFull', 'onCommandsStopped', 'onStatusChange'),
       options,
       positions: await options.log.positions.load(),
       position: options.committedPosition,

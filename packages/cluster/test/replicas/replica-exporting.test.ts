@@ -60,8 +60,8 @@ it("runs its own exporters in every role, and the leader's only while it leads",
   });
   expect([await exporting.metrics(), exporting.sharedPosition]).toEqual([['own', 'led'], 9]);
   const retry = { kind: 'retry-refused-records', exporterId: 'led', lines: ['line'] };
-  await exporting.resolveRefused(retry);
-  expect(led.resolveRefused).toHaveBeenCalledWith(retry);
+  await exporting.operateExporter(retry);
+  expect(led.operateExporter).toHaveBeenCalledWith(retry);
 
   await leads(false);
   expect([await exporting.metrics(), exporting.sharedPosition, exporting.status().exporters]).toEqual([
@@ -69,7 +69,7 @@ it("runs its own exporters in every role, and the leader's only while it leads",
     -1,
     [OWN],
   ]);
-  await expect(exporting.resolveRefused(retry)).rejects.toThrow('leader of the partition is changing');
+  await expect(exporting.operateExporter(retry)).rejects.toThrow('leader of the partition is changing');
 
   await leads(true);
   const closing = exporting.close();

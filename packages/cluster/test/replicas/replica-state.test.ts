@@ -138,7 +138,9 @@ it('a log that cannot be read does not count as fitting', async () => {
 
 it('hands out only verified copies of a checkpoint that has records', async () => {
   const { disk, directory, verifier } = replica();
-  verifier.mockImplementationOnce((_program, _arguments, done) => done(new Error('bad page'), '', ''));
+  verifier.mockImplementationOnce((_program, _arguments, _options, done) =>
+    done(new Error('bad page'), '', ''),
+  );
   await expect(disk.copy()).rejects.toThrow('bad page');
   expect(readdirSync(directory)).toEqual(['state']);
   const copy = await disk.copy();

@@ -38,7 +38,11 @@ async function loadMockEngine({ log, checkpoints }) {
     cursor: await log.find(checkpoints.position + 1),
     apply: ({ cursor }) => (follower.cursor = cursor),
     checkpoint,
-    lead: () => ({ ...mocks('diskSpace', 'pause', 'resume', 'drain', 'close'), checkpoint }),
+    lead: () => ({
+      ...mocks('diskSpace', 'pause', 'resume', 'drain', 'close'),
+      checkpoint,
+      engine: { state: { featureLevel: { current: 13 } } },
+    }),
   };
   return follower;
 }
@@ -234,6 +238,7 @@ it('a leader runs its exporters, watches its stream, and stops all that when it 
   expect(heartbeat()).toEqual({
     partitionId: 1,
     role: 'leader',
+    featureLevel: 13,
     epoch: 4,
     entry: expect.any(Number),
     isCaughtUp: true,

@@ -3,37 +3,32 @@ import { DEFAULT_IDENTITY } from '@grevy/gateway/default-settings';
 import { MAX_CLOCK_SKEW_MS, MAX_TIMER_MS } from '../limits.js';
 import { choice, duration, list, optionalText, text } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
+import { inTopic } from '../values/setting.js';
 
-export const AUTHENTICATION_SETTINGS = {
+export const AUTHENTICATION_SETTINGS = inTopic('identityMode', {
   'zeebe.broker.gateway.security.authentication.mode': choice(['none', 'identity', 'basic'], {
-    topic: 'identityMode',
     default: 'none',
     documentation:
       'With `identity`, every call needs a JWT from the OpenID Connect provider. `basic` is the same as `camunda.security.authentication.method=basic`.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuerBackendUrl': optionalText({
-    topic: 'identityMode',
     field: 'identity.issuerBackendUrl',
     documentation: 'URL of the OpenID Connect provider.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.issuer': list({
-    topic: 'identityMode',
     field: 'identity.issuer',
     documentation: 'The claim `iss` must be one of these. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.jwksUrl': optionalText({
-    topic: 'identityMode',
     field: 'identity.jwksUrl',
     documentation: 'URL of the provider’s signing keys. Defaults to the value in the discovery document.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.audience': text({
-    topic: 'identityMode',
     field: 'identity.audience',
     default: DEFAULT_IDENTITY.audience,
     documentation: 'Value that the `aud` claim must equal or contain.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.clockSkew': duration({
-    topic: 'identityMode',
     field: 'identity.clockSkewMs',
     default: DEFAULT_IDENTITY.clockSkewMs,
     min: 0,
@@ -41,13 +36,11 @@ export const AUTHENTICATION_SETTINGS = {
     documentation: 'How far the clocks of issuer and gateway may differ.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.claim': text({
-    topic: 'identityMode',
     field: 'identity.tenants.claim',
     default: DEFAULT_IDENTITY.tenants.claim,
     documentation: 'Claim with the tenants of a caller; use dots for nested claims.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenants.ofClients': tree({
-    topic: 'identityMode',
     documentation:
       'Maps a client ID to a list of tenant IDs, which that client gets in addition to those in its token.',
   }),
@@ -57,17 +50,15 @@ export const AUTHENTICATION_SETTINGS = {
     effect: { kind: 'none', reason: 'all OpenID Connect providers are treated alike' },
   }),
   'zeebe.broker.gateway.security.authentication.identity.baseUrl': optionalText({
-    topic: 'identityMode',
     field: 'identity.baseUrl',
     documentation:
       'URL of an Identity service that provides the tenants of a caller, instead of the claim and `ofClients`.',
   }),
   'zeebe.broker.gateway.security.authentication.identity.tenantLookupTimeout': duration({
-    topic: 'identityMode',
     field: 'identity.tenantLookupTimeoutMs',
     default: DEFAULT_IDENTITY.tenantLookupTimeoutMs,
     min: 1,
     max: MAX_TIMER_MS,
     documentation: 'Timeout of a call to the Identity service.',
   }),
-};
+});

@@ -14,16 +14,15 @@ import {
 } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { NO_BROKER_TRAFFIC, NO_JVM, NO_RAFT } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
-export const CLUSTER_SETTINGS = {
+export const CLUSTER_SETTINGS = inTopic('cluster', {
   'zeebe.broker.cluster.nodeId': integer({
-    topic: 'cluster',
     field: 'cluster.nodeId',
     default: 0,
     documentation: 'ID of this broker, counted from 0.',
   }),
   'zeebe.broker.cluster.partitionsCount': integer({
-    topic: 'cluster',
     field: 'cluster.partitionsCount',
     default: 1,
     min: 1,
@@ -32,31 +31,26 @@ export const CLUSTER_SETTINGS = {
     documentation: 'Number of partitions at the first start. `grevy cluster scale` adds more.',
   }),
   'zeebe.broker.cluster.replicationFactor': integer({
-    topic: 'cluster',
     field: 'cluster.replicationFactor',
     default: 1,
     documentation:
       'Number of replicas of each partition, each on a different broker, at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterSize': integer({
-    topic: 'cluster',
     field: 'cluster.clusterSize',
     default: 1,
     documentation: 'Number of brokers at the first start. `grevy cluster scale` changes it.',
   }),
   'zeebe.broker.cluster.clusterName': text({
-    topic: 'cluster',
     field: 'cluster.clusterName',
     default: DEFAULT_SETTINGS.clusterId,
     documentation: 'Name that brokers and gateways of a cluster share: letters, digits, `-` and `_`.',
   }),
   'zeebe.broker.cluster.clusterId': optionalText({
-    topic: 'cluster',
     documentation:
       'The `clusterId` that the topology reports. Defaults to the cluster name. Give all nodes the same value.',
   }),
   'zeebe.broker.cluster.initialContactPoints': list({
-    topic: 'cluster',
     field: 'cluster.initialContactPoints',
     documentation:
       '`host:port` of other brokers, where the port is their `network.internalApi.port`. The list does not have to be complete.',
@@ -67,7 +61,6 @@ export const CLUSTER_SETTINGS = {
     effect: NO_RAFT,
   }),
   'zeebe.broker.cluster.electionTimeout': duration({
-    topic: 'cluster',
     field: 'leadership.electionTimeoutMs',
     default: '2500ms',
     min: 1,
@@ -84,7 +77,6 @@ export const CLUSTER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'grevy.broker.partitionThreads': optionalInteger({
-    topic: 'cluster',
     field: 'broker.maxThreads',
     min: 0,
     documentation:
@@ -117,28 +109,23 @@ export const CLUSTER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'grevy.cluster.secret': optionalText({
-    topic: 'cluster',
     documentation:
       'A string of at least 16 characters that all brokers and gateways need to join the cluster.',
   }),
   'grevy.cluster.secretFile': optionalText({
-    topic: 'cluster',
     documentation:
       'A file that contains the cluster secret. Surrounding whitespace is ignored. When its content changes, the cluster rotates to the new secret.',
   }),
   'grevy.cluster.nextSecret': optionalText({
-    topic: 'cluster',
     documentation:
       'A new cluster secret. The running cluster switches to it once all brokers and gateways have it.',
   }),
   'grevy.cluster.autoRebalance': toggle({
-    topic: 'cluster',
     default: true,
     documentation:
       'Whether leadership returns to the preferred replica of each partition after a restart or a failover.',
   }),
   'grevy.cluster.autoRebalanceDelay': duration({
-    topic: 'cluster',
     default: '5m',
     min: 1,
     documentation: 'How long the preferred replica must have been caught up before leadership returns to it.',
@@ -153,13 +140,19 @@ export const CLUSTER_SETTINGS = {
     default: true,
     documentation: 'Whether the certificates of other brokers must match their host names.',
   }),
+});
+
+export const NATS_SETTINGS = inTopic('nats', {
   'grevy.nats.server': optionalText({
-    topic: 'nats',
     documentation:
-      'Path of the `nats-server` program, which a cluster needs. By default it is found on the PATH.',
+      'Path of the `nats-server` program, which a cluster needs. By default it is found on the PATH, or else in the cache that `grevy nats install` fills.',
+  }),
+  'grevy.nats.mirror': text({
+    default: 'https://github.com/nats-io/nats-server/releases/download',
+    documentation:
+      'URL from which `grevy nats install` and `grevy demo --cluster` download `nats-server`. A server never downloads it.',
   }),
   'grevy.nats.url': list({
-    topic: 'nats',
     field: 'existingNats.urls',
     alias: '--nats-url',
     documentation:
@@ -168,17 +161,14 @@ export const CLUSTER_SETTINGS = {
   'grevy.nats.user': optionalText({ topic: 'nats', documentation: 'User for the external NATS.' }),
   'grevy.nats.password': optionalText({ topic: 'nats', documentation: 'Password for the external NATS.' }),
   'grevy.nats.credentialsFile': optionalText({
-    topic: 'nats',
     documentation: 'A `.creds` file for the external NATS, instead of a user and a password.',
   }),
   'grevy.nats.caFile': optionalText({
-    topic: 'nats',
     field: 'existingNats.caFile',
     documentation:
       'PEM file with the certificate authorities of the external NATS. It makes TLS mandatory, and the URLs must use host names instead of IP addresses.',
   }),
   'grevy.nats.replicas': optionalInteger({
-    topic: 'nats',
     field: 'existingNats.replicas',
     min: 1,
     max: 5,
@@ -186,15 +176,13 @@ export const CLUSTER_SETTINGS = {
       'Replicas of each log in the external NATS. Defaults to the replication factor. It cannot change after the first start.',
   }),
   'grevy.nats.systemUser': optionalText({
-    topic: 'nats',
     documentation:
       'User of the system account of the external NATS. At startup, a broker signs in with it to check that all NATS servers sync each write to disk.',
   }),
   'grevy.nats.systemPassword': optionalText({ topic: 'nats', documentation: 'Password of the system user.' }),
   'grevy.nats.synced': toggle({
-    topic: 'nats',
     default: false,
     documentation:
       'Whether to skip the check that the external NATS syncs each write to disk. Set it only if you have verified that all servers have `sync_interval: always`.',
   }),
-};
+});

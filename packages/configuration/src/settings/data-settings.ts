@@ -18,12 +18,12 @@ import {
 } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { ENGINE_FIXED, NO_BACKUP_STORES, NO_COMPRESSION } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
 const ONE_MINUTE_MS = 60_000;
 
-export const DATA_SETTINGS = {
+export const DATA_SETTINGS = inTopic('storage', {
   'zeebe.broker.data.directory': text({
-    topic: 'storage',
     default: './grevy-data',
     alias: '--data',
     documentation: 'Directory for all data of a broker, such as the log, the state and the read model.',
@@ -33,14 +33,12 @@ export const DATA_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.data.logSegmentSize': dataSize({
-    topic: 'storage',
     field: 'partitions.log.segmentBytes',
     default: SEGMENT_BYTES,
     min: 1024 * 1024,
     documentation: 'Size of one log segment. Disk space is reserved and freed in steps of this size.',
   }),
   'grevy.data.stateMemory': dataSize({
-    topic: 'storage',
     field: 'partitions.state.budgetBytes',
     default: STATE_BUDGET_BYTES,
     min: 16 * 1024,
@@ -48,7 +46,6 @@ export const DATA_SETTINGS = {
       'Memory for the instances, jobs, variables and messages of each partition. The rest stays on disk and is read on demand.',
   }),
   'grevy.data.erasureDeadline': duration({
-    topic: 'storage',
     field: 'server.erasureDeadlineMs',
     default: ERASURE_DEADLINE_MS,
     min: ONE_MINUTE_MS,
@@ -61,7 +58,6 @@ export const DATA_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.data.snapshotPeriod': duration({
-    topic: 'storage',
     field: 'partitions.checkpoints.periodMs',
     default: CHECKPOINT_PERIOD_MS,
     min: ONE_MINUTE_MS,
@@ -70,36 +66,30 @@ export const DATA_SETTINGS = {
       'How often a checkpoint of the state is written. A restart replays the log from the last one.',
   }),
   'zeebe.broker.data.disk.enableMonitoring': toggle({
-    topic: 'storage',
     default: true,
     documentation: 'Whether free disk space is monitored.',
   }),
   'zeebe.broker.data.disk.monitoringInterval': duration({
-    topic: 'storage',
     default: '1s',
     min: 1,
     documentation: 'How often free disk space is checked.',
   }),
   'zeebe.broker.data.disk.freeSpace.processing': dataSize({
-    topic: 'storage',
     default: '2GB',
     min: 0,
     documentation: 'Below this much free space, commands are rejected and processing pauses.',
   }),
   'zeebe.broker.data.disk.freeSpace.replication': dataSize({
-    topic: 'storage',
     default: '1GB',
     min: 0,
     documentation:
       'Below this much free space, an error is logged, and a broker in a cluster stops leading and replicating.',
   }),
   'zeebe.broker.data.diskUsageMonitoringEnabled': toggle({
-    topic: 'storage',
     default: true,
     documentation: 'Deprecated. Use `disk.enableMonitoring`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageCommandWatermark': decimal({
-    topic: 'storage',
     default: 0.97,
     min: 0,
     max: 1,
@@ -107,7 +97,6 @@ export const DATA_SETTINGS = {
       'Deprecated: the threshold for processing, as the used fraction of the disk. Use `disk.freeSpace.processing`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageReplicationWatermark': decimal({
-    topic: 'storage',
     default: 0.99,
     min: 0,
     max: 1,
@@ -115,80 +104,68 @@ export const DATA_SETTINGS = {
       'Deprecated: the threshold for replication, as the used fraction of the disk. Use `disk.freeSpace.replication`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageMonitoringInterval': duration({
-    topic: 'storage',
     default: '1s',
     min: 1,
     documentation: 'Deprecated. Use `disk.monitoringInterval`, which takes precedence.',
   }),
+});
+
+export const BACKUP_SETTINGS = inTopic('backups', {
   'zeebe.broker.data.backup.store': choice(['NONE', 'FILESYSTEM', 'S3', 'GCS', 'AZURE'], {
-    topic: 'backups',
     default: 'NONE',
     documentation:
       'Where backups are stored. `FILESYSTEM` is a directory. GCS and AZURE are not supported and prevent the start.',
   }),
   'zeebe.broker.data.backup.schedule': text({
-    topic: 'backups',
     default: 'none',
     documentation:
       'When backups are taken: an interval such as `PT6H`, a cron expression with six fields such as `0 30 2 * * *`, or `none`.',
   }),
   'zeebe.broker.data.backup.retention.window': retention({
-    topic: 'backups',
     default: 'unlimited',
     min: 1_000,
     minError: 'expected at least one second, such as P7D or 12h',
     documentation: 'Scheduled backups that are older than this are deleted, except the newest complete one.',
   }),
   'zeebe.broker.data.backup.retention.cleanupSchedule': text({
-    topic: 'backups',
     default: 'PT1H',
     documentation: 'When expired backups are deleted: an interval, a cron expression, or `none`.',
   }),
   'zeebe.broker.data.backup.retention.includeManual': toggle({
-    topic: 'backups',
     default: false,
     documentation: 'Whether the retention window also applies to backups that were taken manually.',
   }),
   'zeebe.broker.data.backup.filesystem.basePath': optionalText({
-    topic: 'backups',
     documentation: 'Directory for backups; the brokers of a cluster share it.',
   }),
   'zeebe.broker.data.backup.s3.bucketName': optionalText({
-    topic: 'backups',
     documentation: 'Bucket for backups.',
   }),
   'zeebe.broker.data.backup.s3.endpoint': optionalText({
-    topic: 'backups',
     documentation: 'URL of an S3-compatible server, if it is not Amazon S3.',
   }),
   'zeebe.broker.data.backup.s3.region': text({
-    topic: 'backups',
     default: 'us-east-1',
     documentation: 'Region of the bucket. If it is not set, `AWS_REGION` applies before the default.',
   }),
   'zeebe.broker.data.backup.s3.accessKey': optionalText({
-    topic: 'backups',
     documentation:
       'Access key ID. Without keys, the credentials come from the AWS environment variables, the profile, or the IAM role of the pod, task or instance.',
   }),
   'zeebe.broker.data.backup.s3.secretKey': optionalText({
-    topic: 'backups',
     documentation: 'Secret access key.',
   }),
   'zeebe.broker.data.backup.s3.basePath': optionalText({
-    topic: 'backups',
     field: 'backupBucket.basePath',
     documentation: 'Prefix for all object names, so that several clusters can share a bucket.',
   }),
   'zeebe.broker.data.backup.s3.forcePathStyleAccess': toggle({
-    topic: 'backups',
     field: 'backupBucket.hasPathStyle',
     default: false,
     documentation:
       'Whether to put the bucket in the URL path instead of the host name, as many S3-compatible servers require.',
   }),
   'zeebe.broker.data.backup.s3.apiCallTimeout': duration({
-    topic: 'backups',
     field: 'backupBucket.timeoutMs',
     default: 'PT180S',
     min: 1,
@@ -202,4 +179,4 @@ export const DATA_SETTINGS = {
     documentation: 'The backup store of Google Cloud Storage: bucketName, basePath, host, auth.',
     effect: NO_BACKUP_STORES,
   }),
-};
+});

@@ -1,44 +1,38 @@
 /** Where documents are stored, and how large they may be. The variables have Camunda's names. */
 import { tree } from '../values/setting-tree.js';
 import { dataSize, optionalText, text, toggle } from '../values/setting-types.js';
+import { inTopic } from '../values/setting.js';
 
-export const DOCUMENT_SETTINGS = {
+export const DOCUMENT_SETTINGS = inTopic('documents', {
   'document.defaultStoreId': optionalText({
-    topic: 'documents',
     documentation:
       'The document store for requests that do not name one (`DOCUMENT_DEFAULT_STORE_ID`). Defaults to the only configured store, or to the built-in store `local` if none is configured.',
   }),
   'document.store': tree({
-    topic: 'documents',
     depth: 2,
     documentation:
       'Document stores by ID, as in `DOCUMENT_STORE_<ID>_CLASS`. Each has a `class`, and depending on it `path`, `bucket`, `bucketPath`, `bucketTtl`, `endpoint` and `forcePathStyle`.',
   }),
   'document.aws.region': text({
-    topic: 'documents',
     default: 'us-east-1',
     alias: 'AWS_REGION',
     documentation: 'Region of the S3 buckets of document stores.',
   }),
   'document.aws.accessKeyId': optionalText({
-    topic: 'documents',
     alias: 'AWS_ACCESS_KEY_ID',
     documentation:
       'Access key ID for the S3 buckets of document stores. Without keys, the IAM role of the pod, task or instance is used.',
   }),
   'document.aws.secretAccessKey': optionalText({
-    topic: 'documents',
     alias: 'AWS_SECRET_ACCESS_KEY',
     documentation: 'Secret access key for these buckets.',
   }),
   'document.aws.sessionToken': optionalText({
-    topic: 'documents',
     alias: 'AWS_SESSION_TOKEN',
     documentation: 'Session token, if these keys are temporary.',
   }),
   'spring.servlet.multipart.maxFileSize': orUnlimited(
     dataSize({
-      topic: 'documents',
       default: '10MB',
       min: 0,
       documentation: 'Largest document; -1 for no limit.',
@@ -46,21 +40,18 @@ export const DOCUMENT_SETTINGS = {
   ),
   'spring.servlet.multipart.maxRequestSize': orUnlimited(
     dataSize({
-      topic: 'documents',
       default: '100MB',
       min: 0,
       documentation: 'Largest request that uploads documents, with all its files; -1 for no limit.',
     }),
   ),
   'grevy.documents.deleteWithHistory': toggle({
-    topic: 'documents',
     default: false,
     documentation:
       'Whether a document without an expiry is deleted when the last process instance or message that refers to it has left the history. It needs the read model.',
   }),
   'grevy.documents.quota.taskListUser': orUnlimited(
     dataSize({
-      topic: 'documents',
       default: '1GB',
       min: 0,
       documentation:
@@ -70,7 +61,6 @@ export const DOCUMENT_SETTINGS = {
   'grevy.documents.quota.otherCaller': {
     ...orUnlimited(
       dataSize({
-        topic: 'documents',
         default: 0,
         min: 0,
         documentation:
@@ -80,7 +70,7 @@ export const DOCUMENT_SETTINGS = {
     defaultValue: Infinity,
     defaultText: '-1',
   },
-};
+});
 
 /** Lets a size setting accept -1, with any unit, which means no limit in Spring. */
 function orUnlimited(setting: ReturnType<typeof dataSize<never>>): typeof setting {

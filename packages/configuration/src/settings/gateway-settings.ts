@@ -15,8 +15,9 @@ import {
 import { tree } from '../values/setting-tree.js';
 import { AUTHENTICATION_SETTINGS } from './authentication-settings.js';
 import { NO_BROKER_TRAFFIC, NO_INTERCEPTORS, NO_JVM } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
-export const GATEWAY_SETTINGS = {
+export const GATEWAY_SETTINGS = inTopic('gateway', {
   'zeebe.broker.gateway.enable': toggle({
     topic: 'standaloneGateway',
     default: true,
@@ -38,7 +39,6 @@ export const GATEWAY_SETTINGS = {
     documentation: 'The gRPC port; 0 picks a free one.',
   }),
   'zeebe.broker.gateway.network.minKeepAliveInterval': duration({
-    topic: 'gateway',
     field: 'gateway.connections.minKeepAliveIntervalMs',
     default: DEFAULT_CONNECTION_SETTINGS.minKeepAliveIntervalMs,
     min: 1,
@@ -54,14 +54,12 @@ export const GATEWAY_SETTINGS = {
     effect: { kind: 'none', reason: 'use zeebe.broker.network.maxMessageSize instead' },
   }),
   'zeebe.broker.gateway.cluster.requestTimeout': duration({
-    topic: 'gateway',
     field: 'gateway.requestTimeoutMs',
     default: DEFAULT_SETTINGS.requestTimeoutMs,
     min: 1,
     documentation: 'How long a gateway waits for a partition to respond.',
   }),
   'zeebe.broker.gateway.network.maxConnections': integer({
-    topic: 'gateway',
     field: 'gateway.connections.maxConnections',
     default: DEFAULT_CONNECTION_SETTINGS.maxConnections,
     min: 1,
@@ -74,7 +72,6 @@ export const GATEWAY_SETTINGS = {
       'Addresses or ranges of reverse proxies, such as `10.0.0.0/8`. Grevy accepts the headers that forward a client’s address, host name and path prefix only from these proxies.',
   }),
   'zeebe.broker.gateway.network.serverPingInterval': duration({
-    topic: 'gateway',
     field: 'gateway.connections.serverPingIntervalMs',
     default: DEFAULT_CONNECTION_SETTINGS.serverPingIntervalMs,
     min: 1,
@@ -82,7 +79,6 @@ export const GATEWAY_SETTINGS = {
     documentation: 'How often the gateway pings its clients.',
   }),
   'zeebe.broker.gateway.network.serverPingTimeout': duration({
-    topic: 'gateway',
     field: 'gateway.connections.serverPingTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.serverPingTimeoutMs,
     min: 1,
@@ -90,14 +86,12 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Clients that do not respond to a ping within this time are disconnected.',
   }),
   'zeebe.broker.gateway.network.http2': choice(['platform', 'own'], {
-    topic: 'gateway',
     field: 'gateway.connections.http2',
     default: DEFAULT_CONNECTION_SETTINGS.http2,
     documentation:
       'HTTP/2 implementation. `platform` is `node:http2`, which takes about three times the CPU per call.',
   }),
   'zeebe.broker.gateway.network.handshakeTimeout': duration({
-    topic: 'gateway',
     field: 'gateway.connections.handshakeTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.handshakeTimeoutMs,
     min: 1,
@@ -105,7 +99,6 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Timeout for the TLS and HTTP/2 handshakes of a new connection.',
   }),
   'zeebe.broker.gateway.network.requestReceiveTimeout': duration({
-    topic: 'gateway',
     field: 'gateway.connections.requestReceiveTimeoutMs',
     default: DEFAULT_CONNECTION_SETTINGS.requestReceiveTimeoutMs,
     min: 1,
@@ -113,7 +106,6 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Timeout for receiving a complete request.',
   }),
   'zeebe.broker.gateway.network.maxRequestBytes': dataSize({
-    topic: 'gateway',
     field: 'gateway.connections.maxRequestBytes',
     default: DEFAULT_CONNECTION_SETTINGS.maxRequestBytes,
     min: 1,
@@ -121,7 +113,6 @@ export const GATEWAY_SETTINGS = {
       'Memory for all requests that are being received or served. Further requests are rejected.',
   }),
   'zeebe.broker.gateway.network.maxUnreadResponseBytes': dataSize({
-    topic: 'gateway',
     field: 'gateway.connections.maxUnreadResponseBytes',
     default: DEFAULT_CONNECTION_SETTINGS.maxUnreadResponseBytes,
     min: 1,
@@ -130,7 +121,6 @@ export const GATEWAY_SETTINGS = {
   }),
   ...alone(),
   'grevy.gateway.processes': optionalInteger({
-    topic: 'gateway',
     min: 1,
     max: MAX_GATEWAY_PROCESSES,
     documentation:
@@ -175,20 +165,17 @@ export const GATEWAY_SETTINGS = {
   }),
   ...AUTHENTICATION_SETTINGS,
   'zeebe.broker.gateway.longPolling.enabled': toggle({
-    topic: 'gateway',
     field: 'gateway.longPolling.enabled',
     default: DEFAULT_SETTINGS.longPolling.enabled,
     documentation: 'Whether job activation requests wait until jobs are available.',
   }),
   'zeebe.broker.gateway.longPolling.timeout': duration({
-    topic: 'gateway',
     field: 'gateway.longPolling.timeoutMs',
     default: DEFAULT_SETTINGS.longPolling.timeoutMs,
     min: 1,
     documentation: 'Duration of a long poll that sets no timeout of its own.',
   }),
   'zeebe.broker.gateway.longPolling.probeTimeout': duration({
-    topic: 'gateway',
     field: 'gateway.longPolling.probeTimeoutMs',
     default: DEFAULT_SETTINGS.longPolling.probeTimeoutMs,
     min: 1,
@@ -196,7 +183,6 @@ export const GATEWAY_SETTINGS = {
       'Longest interval at which a gateway asks the partitions for jobs during a long poll, in case it has missed the notification about a new job.',
   }),
   'zeebe.broker.gateway.longPolling.minEmptyResponses': integer({
-    topic: 'gateway',
     field: 'gateway.longPolling.minEmptyResponses',
     default: DEFAULT_SETTINGS.longPolling.minEmptyResponses,
     min: 1,
@@ -214,7 +200,7 @@ export const GATEWAY_SETTINGS = {
     documentation: 'Zeebe’s gRPC interceptors, which are not supported.',
     effect: NO_INTERCEPTORS,
   }),
-};
+});
 
 /** Returns the settings that only a standalone gateway needs. */
 function alone() {

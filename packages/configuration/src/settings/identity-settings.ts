@@ -2,31 +2,27 @@
 import { DEFAULT_PEOPLE_RETENTION_MS } from '@grevy/gateway/default-settings';
 import { tree } from '../values/setting-tree.js';
 import { optionalInteger, optionalText, retention, toggle } from '../values/setting-types.js';
+import { inTopic } from '../values/setting.js';
 
-export const IDENTITY_SETTINGS = {
+export const IDENTITY_SETTINGS = inTopic('access', {
   'camunda.security.initialization': tree({
-    topic: 'access',
     documentation:
       'Initial identity data: the lists `users`, `groups`, `roles`, `tenants`, `mapping-rules` and `authorizations`, and the members of `default-roles`. Each entry is created only once, at the first start of the server after you have added it.',
   }),
   'grevy.security.readyRoles': tree({
-    topic: 'access',
     isList: true,
     documentation:
       'A list of ready roles (Grevy’s predefined sets of permissions) to grant. Each entry has a `role`, and says who gets it in `users`, `groups`, `clients`, `roles` or `mappingRules`. A role applies to all processes unless the entry names `processes`, `decisions` or `messages`.',
   }),
   'grevy.security.restoreInitialData': optionalText({
-    topic: 'access',
     documentation:
       'Set this to a string that it has not had before, such as today’s date, to make the next start recreate the entries of `camunda.security.initialization` and `grevy.security.readyRoles` that have been deleted.',
   }),
   'camunda.security.id-validation-pattern': optionalText({
-    topic: 'access',
     documentation:
       'Regular expression for the IDs of new users, groups, roles, tenants and mapping rules. By default, IDs may contain letters, digits and `_@.+-`.',
   }),
   'grevy.security.minPasswordLength': optionalInteger({
-    topic: 'access',
     min: 1,
     max: 64,
     documentation:
@@ -52,9 +48,8 @@ export const IDENTITY_SETTINGS = {
       'Whether an address with `email_verified: false` counts as verified for signing in, for mapping rules and for notifications. The provider authentik needs this, because it marks every address as unverified. Set it only if people cannot change their own addresses.',
   }),
   'grevy.security.allowRemoteSetup': toggle({
-    topic: 'access',
     default: false,
     documentation:
       'Whether `POST /v2/setup/user` may create the first administrator from another machine, or through a proxy.',
   }),
-};
+});

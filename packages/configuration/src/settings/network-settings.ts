@@ -3,23 +3,21 @@ import { DEFAULT_LIMITS } from '@grevy/engine/limits';
 import { MAX_PORT } from '../limits.js';
 import { dataSize, integer, optionalInteger, optionalText, text, toggle } from '../values/setting-types.js';
 import { NO_BROKER_TRAFFIC } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
 const PORT = { min: 0, max: MAX_PORT } as const;
 
-export const NETWORK_SETTINGS = {
+export const NETWORK_SETTINGS = inTopic('addresses', {
   'zeebe.broker.network.host': text({
-    topic: 'addresses',
     default: '0.0.0.0',
     documentation:
       'Default address of the gRPC port and of the port between brokers. It does not apply to the REST port or the management port.',
   }),
   'zeebe.broker.network.advertisedHost': optionalText({
-    topic: 'addresses',
     documentation:
       'Host that the topology reports to clients, and at which other brokers reach this one. If it is not set, a single server reports `network.host`. A broker of a cluster then reports the address on which it listens for other brokers, or the name of its machine if it listens on all addresses.',
   }),
   'zeebe.broker.network.portOffset': integer({
-    topic: 'addresses',
     default: 0,
     min: 0,
     documentation:
@@ -38,18 +36,15 @@ export const NETWORK_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'zeebe.broker.network.commandApi.port': integer({
-    topic: 'addresses',
     default: 26501,
     ...PORT,
     documentation:
       'Port number that the topology reports for this broker. It is only reported, and Grevy does not listen on it. If you do not set it, a broker of a cluster reports the port on which it listens for other brokers instead, or its gRPC port if the cluster uses an external NATS.',
   }),
   'zeebe.broker.network.commandApi.advertisedHost': optionalText({
-    topic: 'addresses',
     documentation: 'Host that the topology reports to clients, instead of `network.advertisedHost`.',
   }),
   'zeebe.broker.network.commandApi.advertisedPort': optionalInteger({
-    topic: 'addresses',
     ...PORT,
     documentation: 'Port that the topology reports to clients, instead of `commandApi.port`.',
   }),
@@ -86,4 +81,4 @@ export const NETWORK_SETTINGS = {
     topic: 'tls',
     documentation: 'PEM file with the private key of the certificate.',
   }),
-};
+});

@@ -16,13 +16,13 @@ import {
 import { choice, decimal, duration, integer, positions, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { ENGINE_FIXED, NO_APPENDER_LIMIT, NO_JVM, NO_ROCKSDB } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
 const INT_MAX = 2_147_483_647;
 const POSITIVE = { min: 1 } as const;
 
-export const PROCESSING_SETTINGS = {
+export const PROCESSING_SETTINGS = inTopic('engine', {
   'zeebe.broker.processing.maxCommandsInBatch': integer({
-    topic: 'engine',
     field: 'partitions.engine.limits.maxCommandsInBatch',
     default: DEFAULT_LIMITS.maxCommandsInBatch,
     min: 1,
@@ -36,7 +36,6 @@ export const PROCESSING_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.processing.skipPositions': positions({
-    topic: 'engine',
     field: 'partitions.processing.skippedCommands',
     documentation:
       'Log positions of commands to skip, in every partition. Use it for a command that keeps a partition from making progress.',
@@ -94,53 +93,48 @@ export const PROCESSING_SETTINGS = {
     documentation:
       'What happens when an exporter’s lag reaches `maxLag`. `stop-commands`: the partition rejects commands until the lag is down to 90% of `maxLag`. `give-up-exporter`: the exporter is stopped until the next start of the server, and its target misses records.',
   }),
+});
+
+export const BACK_PRESSURE_SETTINGS = inTopic('backPressure', {
   'zeebe.broker.backpressure.enabled': toggle({
-    topic: 'backPressure',
     default: true,
     documentation: 'Whether each partition rejects commands beyond its limit with RESOURCE_EXHAUSTED.',
   }),
   'zeebe.broker.backpressure.useWindowed': toggle({
-    topic: 'backPressure',
     field: 'flowControl.windowed',
     default: DEFAULT_FLOW_CONTROL.windowed,
     documentation: 'Whether the limit is adjusted once per window of samples instead of with every command.',
   }),
   'zeebe.broker.backpressure.algorithm': choice(['aimd', 'fixed', 'vegas', 'gradient', 'gradient2'], {
-    topic: 'backPressure',
     default: DEFAULT_FLOW_CONTROL.algorithm,
     otherwise: 'vegas',
     documentation: 'Algorithm that adapts the limit. Any other value means `vegas`.',
   }),
   'zeebe.broker.backpressure.aimd.requestTimeout': duration({
-    topic: 'backPressure',
     field: 'flowControl.aimd.requestTimeoutMs',
     default: DEFAULT_FLOW_CONTROL.requestTimeoutMs,
     ...POSITIVE,
     documentation: 'Latency above which the limit of a congested partition falls.',
   }),
   'zeebe.broker.backpressure.aimd.initialLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.aimd.initialLimit',
     default: DEFAULT_FLOW_CONTROL.initialLimit,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.aimd.minLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.aimd.minLimit',
     default: DEFAULT_FLOW_CONTROL.minLimit,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.aimd.maxLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.aimd.maxLimit',
     default: DEFAULT_FLOW_CONTROL.maxLimit,
     ...POSITIVE,
     documentation: 'Highest limit.',
   }),
   'zeebe.broker.backpressure.aimd.backoffRatio': decimal({
-    topic: 'backPressure',
     field: 'flowControl.aimd.backoffRatio',
     default: DEFAULT_FLOW_CONTROL.backoffRatio,
     min: 0.5,
@@ -149,82 +143,74 @@ export const PROCESSING_SETTINGS = {
     documentation: 'Factor by which the limit falls.',
   }),
   'zeebe.broker.backpressure.fixed.limit': integer({
-    topic: 'backPressure',
     field: 'flowControl.fixed.limit',
     default: 20,
     ...POSITIVE,
     documentation: 'Number of commands in progress beyond which further ones are rejected.',
   }),
   'zeebe.broker.backpressure.vegas.alpha': integer({
-    topic: 'backPressure',
     field: 'flowControl.vegas.alpha',
     default: 3,
     ...POSITIVE,
     documentation: 'The limit rises while fewer commands than this are waiting.',
   }),
   'zeebe.broker.backpressure.vegas.beta': integer({
-    topic: 'backPressure',
     field: 'flowControl.vegas.beta',
     default: 6,
     ...POSITIVE,
     documentation: 'The limit falls while more commands than this are waiting.',
   }),
   'zeebe.broker.backpressure.vegas.initialLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.vegas.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.minLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.gradient.minLimit',
     default: 10,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.gradient.initialLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.gradient.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient.rttTolerance': decimal({
-    topic: 'backPressure',
     field: 'flowControl.gradient.rttTolerance',
     default: 2,
     ...POSITIVE,
     documentation: 'Tolerated latency, as a multiple of the lowest latency.',
   }),
   'zeebe.broker.backpressure.gradient2.minLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.gradient2.minLimit',
     default: 10,
     ...POSITIVE,
     documentation: 'Lowest limit.',
   }),
   'zeebe.broker.backpressure.gradient2.initialLimit': integer({
-    topic: 'backPressure',
     field: 'flowControl.gradient2.initialLimit',
     default: 20,
     ...POSITIVE,
     documentation: 'Initial limit.',
   }),
   'zeebe.broker.backpressure.gradient2.rttTolerance': decimal({
-    topic: 'backPressure',
     field: 'flowControl.gradient2.rttTolerance',
     default: 2,
     ...POSITIVE,
     documentation: 'Tolerated latency, as a multiple of the average latency.',
   }),
   'zeebe.broker.backpressure.gradient2.longWindow': integer({
-    topic: 'backPressure',
     field: 'flowControl.gradient2.longWindow',
     default: 600,
     ...POSITIVE,
     documentation: 'Number of samples in the average latency.',
   }),
+});
+
+export const ENGINE_SETTINGS = inTopic('engine', {
   'zeebe.bp': tree({
     documentation: 'Back-pressure of appends to the log: `appender` and what lies below it.',
     effect: NO_APPENDER_LIMIT,
@@ -250,7 +236,6 @@ export const PROCESSING_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerBatchLimit': integer({
-    topic: 'engine',
     field: 'partitions.processing.checks.messagesPerExpiryCheck',
     default: INT_MAX,
     ...POSITIVE,
@@ -258,28 +243,24 @@ export const PROCESSING_SETTINGS = {
       'Number of messages that expire in one step, before other commands run. A value above 200 counts as 200.',
   }),
   'zeebe.broker.experimental.engine.messages.ttlCheckerInterval': duration({
-    topic: 'engine',
     field: 'partitions.processing.checks.messageExpiryPeriodMs',
     default: DEFAULT_CHECKS.messageExpiryPeriodMs,
     ...POSITIVE,
     documentation: 'How often expired messages are removed.',
   }),
   'zeebe.broker.experimental.engine.caches.drgCacheCapacity': integer({
-    topic: 'engine',
     field: 'partitions.state.cachedDecisionModels',
     default: DEFAULT_CACHED_DECISION_MODELS,
     ...POSITIVE,
     documentation: 'Number of parsed decision requirements graphs that are cached.',
   }),
   'zeebe.broker.experimental.engine.caches.candidateGroupNameResolution': toggle({
-    topic: 'engine',
     field: 'partitions.engine.resolvesGroupNames',
     default: true,
     documentation:
       'Whether group names among the candidate groups of a new user task are replaced by group IDs.',
   }),
   'grevy.engine.maxLoopSteps': integer({
-    topic: 'engine',
     field: 'partitions.engine.limits.maxLoopSteps',
     default: DEFAULT_MAX_LOOP_STEPS,
     ...POSITIVE,
@@ -287,7 +268,6 @@ export const PROCESSING_SETTINGS = {
       'Number of steps after which a loop that never waits gets an incident. The limit also applies to a process that calls itself, and to instances that keep starting each other. The steps are counted for each root instance together with its called instances, and each repetition of an element counts as 2.5 steps.',
   }),
   'zeebe.broker.experimental.engine.maxProcessDepth': integer({
-    topic: 'engine',
     field: 'partitions.engine.limits.maxCallDepth',
     default: DEFAULT_MAX_CALL_DEPTH,
     ...POSITIVE,
@@ -295,21 +275,18 @@ export const PROCESSING_SETTINGS = {
       'Maximum depth of called processes below a root instance. An instance that is more than 1000 levels deep cannot be canceled.',
   }),
   'camunda.expression.timeout': duration({
-    topic: 'engine',
     field: 'partitions.engine.limits.expressionTimeoutMs',
     default: DEFAULT_EXPRESSION_TIMEOUT_MS,
     ...POSITIVE,
     documentation: 'How long the FEEL expressions and decisions of one command may take before they fail.',
   }),
   'camunda.process-instance-creation.business-id-uniqueness-enabled': toggle({
-    topic: 'engine',
     field: 'partitions.engine.enforcesUniqueBusinessIds',
     default: false,
     documentation:
       'Whether a new process instance is rejected while an active root instance of the same process and tenant has the same business ID. Give all brokers the same value.',
   }),
   'grevy.starts.idempotencyKeyRetention': duration({
-    topic: 'engine',
     field: 'partitions.engine.idempotencyKeyRetentionMs',
     default: DEFAULT_IDEMPOTENCY_KEY_RETENTION_MS,
     rejectsDoubtfulUnit: true,
@@ -318,7 +295,6 @@ export const PROCESSING_SETTINGS = {
       'How long the `Idempotency-Key` of a start request is remembered, so that resending the request starts no second instance. Give all brokers the same value.',
   }),
   'grevy.starts.businessIdRetention': duration({
-    topic: 'engine',
     field: 'partitions.engine.businessIdRetentionMs',
     default: 0,
     rejectsDoubtfulUnit: true,
@@ -327,36 +303,30 @@ export const PROCESSING_SETTINGS = {
       'For this long after a start request with a business ID, further start requests with the same business ID, process and tenant are rejected, even if the first instance has ended. 0 turns this off. Give all brokers the same value.',
   }),
   'camunda.cluster.global-listeners.user-task': tree({
-    topic: 'engine',
     documentation:
       'A list of task listeners for all native user tasks, each with `id`, `type`, `event-types`, and optionally `retries`, `after-non-global` and `priority`. Give all brokers the same list.',
   }),
   'grevy.jobs.defaultBackoff': tree({
-    topic: 'engine',
     documentation:
       'The backoff of failed jobs of all types, unless their worker or a job policy sets one: `initialDelay`, and optionally `factor` and `maxDelay`. Without this setting, such jobs are retried at once. Give all brokers the same values.',
   }),
   'grevy.jobs.policies': tree({
-    topic: 'engine',
     documentation:
       'A list of job policies, each with `jobType`, and optionally `tenantId`, `processDefinitionId`, `elementId`, `backoff` (`initialDelay`, `factor`, `maxDelay`), `maxTimeouts`, `paused`, `maxActive` and `rate` (`activations`, `period`). Give all brokers the same list.',
   }),
   'grevy.userTasks.runAsJobs': toggle({
-    topic: 'engine',
     field: 'partitions.engine.runsUserTasksAsJobs',
     default: false,
     documentation:
       'Whether user tasks with `zeebe:userTask` run as jobs of the type `io.camunda.zeebe:userTask`, for job workers. It applies to definitions that are deployed afterwards. Give all brokers the same value.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerPollingInterval': duration({
-    topic: 'engine',
     field: 'partitions.processing.checks.jobTimeoutPeriodMs',
     default: DEFAULT_CHECKS.jobTimeoutPeriodMs,
     ...POSITIVE,
     documentation: 'How often jobs are checked for timeouts.',
   }),
   'zeebe.broker.experimental.engine.jobs.timeoutCheckerBatchLimit': integer({
-    topic: 'engine',
     field: 'partitions.processing.checks.jobsPerTimeoutCheck',
     default: INT_MAX,
     ...POSITIVE,
@@ -364,7 +334,6 @@ export const PROCESSING_SETTINGS = {
       'Number of jobs that time out in one step, before other commands run. A value above 200 counts as 200.',
   }),
   'zeebe.broker.experimental.features.enableStraightThroughProcessingLoopDetector': toggle({
-    topic: 'engine',
     default: true,
     documentation: 'Whether to reject processes that would loop forever without a wait state.',
   }),
@@ -394,4 +363,4 @@ export const PROCESSING_SETTINGS = {
     effect: ENGINE_FIXED,
   }),
   'zeebe.actor.idle': tree({ documentation: 'How idle threads wait.', effect: NO_JVM }),
-};
+});

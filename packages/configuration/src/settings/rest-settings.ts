@@ -4,8 +4,9 @@
  */
 import { MAX_PORT } from '../limits.js';
 import { choice, integer, list, optionalText, toggle } from '../values/setting-types.js';
+import { inTopic } from '../values/setting.js';
 
-export const REST_SETTINGS = {
+export const REST_SETTINGS = inTopic('identityMode', {
   'grevy.rest.enabled': toggle({
     topic: 'rest',
     default: true,
@@ -107,15 +108,12 @@ export const REST_SETTINGS = {
       'Whether the monitor offers Play, a development tool in which you complete jobs, fire timers and publish messages without a confirmation. It is on under `grevy dev` and in the demo.',
   }),
   'grevy.monitor.signIn.clientId': optionalText({
-    topic: 'identityMode',
     documentation: 'OpenID Connect client ID with which people sign in to the web pages.',
   }),
   'grevy.monitor.signIn.clientSecret': optionalText({
-    topic: 'identityMode',
     documentation: 'Client secret of the web pages. A public client has none.',
   }),
   'grevy.monitor.signIn.scopes': list({
-    topic: 'identityMode',
     documentation: 'Scopes that the web pages request. Defaults to `openid` and `profile`.',
   }),
   'grevy.monitor.signIn.serverAddress': optionalText({
@@ -124,7 +122,6 @@ export const REST_SETTINGS = {
       'Public URL of this server, such as `https://example.com/grevy`. Despite its name, the setting also applies without a sign-in, for example to the links in notifications. Defaults to the URL that the browser requested.',
   }),
   'grevy.monitor.signIn.providerLogoutEnabled': toggle({
-    topic: 'identityMode',
     default: true,
     documentation: 'Whether signing out also ends the session at the provider.',
   }),
@@ -134,7 +131,6 @@ export const REST_SETTINGS = {
       'A string of at least 16 characters that protects session cookies. Give all gateways the same value.',
   }),
   'grevy.tasklist.groupsClaim': optionalText({
-    topic: 'identityMode',
     documentation:
       'Token claim with the groups of a person, which are matched against the candidate groups of tasks. Use dots for nested claims. Defaults to `groups`.',
   }),
@@ -144,20 +140,16 @@ export const REST_SETTINGS = {
       'Origins from which forms may load images and embedded pages, such as `https://intranet.example.com`. All others are blocked.',
   }),
   'grevy.rest.roles.claim': optionalText({
-    topic: 'identityMode',
     documentation:
       'Token claim with the caller’s roles, for REST and gRPC. Use dots for nested claims, as in `realm_access.roles`. Without this setting, every caller with a valid token may do everything.',
   }),
   'grevy.rest.roles.viewer': list({
-    topic: 'identityMode',
     documentation: 'Claim values that give the role `viewer`. Defaults to `viewer`.',
   }),
   'grevy.rest.roles.operator': list({
-    topic: 'identityMode',
     documentation: 'Claim values that give the role `operator`. Defaults to `operator`.',
   }),
   'grevy.rest.roles.admin': list({
-    topic: 'identityMode',
     documentation: 'Claim values that give the role `admin`. Defaults to `admin`.',
   }),
-};
+});

@@ -3,14 +3,14 @@
  * is given.
  */
 import { MAX_CLOCK_SKEW_MS } from '../limits.js';
-import type { NoEffect } from '../values/setting.js';
+import { inTopic, type NoEffect } from '../values/setting.js';
 import { tree } from '../values/setting-tree.js';
 import { choice, duration, list, optionalText, text, toggle } from '../values/setting-types.js';
 
 const OWN_BROWSER_RULES: NoEffect = { kind: 'none', reason: 'the monitor has its own rules for browsers' };
 const ALWAYS_CURRENT: NoEffect = { kind: 'none', reason: 'a change of memberships applies within a second' };
 
-export const SECURITY_SETTINGS = {
+export const SECURITY_SETTINGS = inTopic('oidc', {
   'camunda.security.authentication.method': choice(['basic', 'oidc', 'none'], {
     topic: 'access',
     default: 'basic',
@@ -66,73 +66,60 @@ export const SECURITY_SETTINGS = {
   }),
 
   'camunda.security.authentication.oidc.issuerUri': optionalText({
-    topic: 'oidc',
     field: 'oidc.issuerUri',
     documentation:
       'URL of the OpenID Connect provider. Its discovery document supplies `jwkSetUri`, `authorizationUri`, `tokenUri` and `endSessionEndpointUri`.',
   }),
   'camunda.security.authentication.oidc.jwkSetUri': optionalText({
-    topic: 'oidc',
     field: 'oidc.jwkSetUri',
     documentation:
       'URL of the provider’s signing keys. If you set it, also set `issuer`, because the claim `iss` is otherwise not checked.',
   }),
   'camunda.security.authentication.oidc.authorizationUri': optionalText({
-    topic: 'oidc',
     documentation: 'URL of the provider’s authorization endpoint, where people sign in.',
   }),
   'camunda.security.authentication.oidc.tokenUri': optionalText({
-    topic: 'oidc',
     documentation: 'URL of the provider’s token endpoint.',
   }),
   'camunda.security.authentication.oidc.endSessionEndpointUri': optionalText({
-    topic: 'oidc',
     documentation: 'URL of the provider’s end-session endpoint, where people sign out.',
   }),
   'camunda.security.authentication.oidc.issuer': list({
-    topic: 'oidc',
     field: 'oidc.issuer',
     documentation:
       'The claim `iss` of every token must be one of these. Defaults to the issuer in the discovery document.',
   }),
   'camunda.security.authentication.oidc.additionalJwkSetUris': list({
-    topic: 'oidc',
     field: 'oidc.additionalJwkSetUris',
     documentation: 'URLs of additional sets of signing keys.',
   }),
   'camunda.security.authentication.oidc.audiences': list({
-    topic: 'oidc',
     field: 'oidc.audiences',
     documentation:
       'The claim `aud` must contain one of these. If the list is empty, the claim is not checked.',
   }),
   'camunda.security.authentication.oidc.usernameClaim': text({
-    topic: 'oidc',
     field: 'oidc.usernameClaim',
     default: 'sub',
     documentation:
       'Name or JSONPath of the claim with the username. Choose a claim whose values the provider never reuses for another person.',
   }),
   'camunda.security.authentication.oidc.clientIdClaim': optionalText({
-    topic: 'oidc',
     field: 'oidc.clientIdClaim',
     documentation:
       'Name or JSONPath of the claim with the client ID. A token with this claim belongs to a client, unless Entra ID or Auth0 marks it as a user’s token.',
   }),
   'camunda.security.authentication.oidc.preferUsernameClaim': toggle({
-    topic: 'oidc',
     field: 'oidc.preferUsernameClaim',
     default: false,
     documentation: 'Whether a token with both the username claim and the client ID claim belongs to a user.',
   }),
   'camunda.security.authentication.oidc.groupsClaim': optionalText({
-    topic: 'oidc',
     field: 'oidc.groupsClaim',
     documentation:
       'Name or JSONPath of the claim with a caller’s group IDs. If it is set, a caller’s groups come from this claim instead of from the memberships that Grevy stores.',
   }),
   'camunda.security.authentication.oidc.clockSkew': duration({
-    topic: 'oidc',
     field: 'oidc.clockSkewMs',
     default: '60s',
     min: 0,
@@ -140,51 +127,42 @@ export const SECURITY_SETTINGS = {
     documentation: 'How far the clocks of provider and gateway may differ.',
   }),
   'camunda.security.authentication.oidc.clientId': optionalText({
-    topic: 'oidc',
     field: 'oidc.clientId',
     documentation: 'Client ID with which people sign in to the web pages.',
   }),
   'camunda.security.authentication.oidc.clientSecret': optionalText({
-    topic: 'oidc',
     documentation: 'Client secret of the web pages. A public client has none.',
   }),
   'camunda.security.authentication.oidc.clientAuthenticationMethod': choice(
     ['client_secret_basic', 'client_secret_post'],
     {
-      topic: 'oidc',
       default: 'client_secret_basic',
       documentation:
         'How the client secret is sent to the token endpoint. If the provider rejects this method, the other one is tried.',
     },
   ),
   'camunda.security.authentication.oidc.scope': list({
-    topic: 'oidc',
     documentation: 'Scopes that the web pages request. Defaults to `openid` and `profile`.',
   }),
   'camunda.security.authentication.oidc.redirectUri': text({
-    topic: 'oidc',
     default: '{baseUrl}/sso-callback',
     documentation:
       'Where the provider redirects the browser after the sign-in. `{baseUrl}` is the URL of this server.',
   }),
   'camunda.security.authentication.oidc.authorizeRequest.additionalParameters': tree({
-    topic: 'oidc',
     depth: 1,
     documentation: 'Additional parameters of the authorization request, such as `audience`.',
   }),
   'camunda.security.authentication.oidc.idpLogoutEnabled': toggle({
-    topic: 'oidc',
     default: true,
     documentation:
       'Whether signing out also ends the session at the provider, which then redirects to `/post-logout`.',
   }),
   'camunda.security.authentication.oidc.grantType': choice(['authorization_code'], {
-    topic: 'oidc',
     default: 'authorization_code',
     documentation: 'OAuth grant type of the sign-in. Only the authorization code flow is supported.',
   }),
   'camunda.security.authentication.oidc.userInfoEnabled': toggle({
-    topic: 'oidc',
     default: true,
     documentation:
       'Whether a sign-in to the pages asks the provider’s UserInfo endpoint for claims that the tokens lack.',
@@ -194,4 +172,4 @@ export const SECURITY_SETTINGS = {
     documentation: 'The Helm chart’s name of `authentication.authenticationRefreshInterval`.',
     effect: ALWAYS_CURRENT,
   }),
-};
+});

@@ -6,8 +6,9 @@ import { MAX_PORT } from '../limits.js';
 import { choice, integer, lowestKey, list, optionalText, text, toggle } from '../values/setting-types.js';
 import { tree } from '../values/setting-tree.js';
 import { NO_BROKER_TRAFFIC, START_SCRIPT } from './effects.js';
+import { inTopic } from '../values/setting.js';
 
-export const SERVER_SETTINGS = {
+export const SERVER_SETTINGS = inTopic('monitoring', {
   'grevy.compatibility': choice(['8.3', '8.9', '8.10'], {
     topic: 'compatibility',
     default: '8.3',
@@ -56,31 +57,25 @@ export const SERVER_SETTINGS = {
       'A bearer token of at least 16 characters that the management port requires, except for health checks and metrics.',
   }),
   'management.endpoints.enabledByDefault': toggle({
-    topic: 'monitoring',
     default: false,
     alias: 'MANAGEMENT_ENDPOINTS_ENABLED_BY_DEFAULT',
     documentation: 'Whether all endpoints below `/actuator` are enabled.',
   }),
   'management.endpoints.web.exposure.include': list({
-    topic: 'monitoring',
     documentation:
       'IDs of the only endpoints below `/actuator` that are exposed, besides health. `*` or no value exposes all.',
   }),
   'management.endpoints.web.exposure.exclude': list({
-    topic: 'monitoring',
     documentation: 'IDs of endpoints that are never exposed. `*` excludes all but health.',
   }),
   'management.endpoint': tree({
-    topic: 'monitoring',
     documentation:
       'Enables or disables a single endpoint with `<id>.enabled`, such as `management.endpoint.clock.enabled`.',
   }),
   'logging.level': tree({
-    topic: 'monitoring',
     documentation: 'Levels of loggers by name: `root`, `grevy.broker`, `grevy.gateway` and others.',
   }),
   'zeebe.log.level': choice(['trace', 'debug', 'info', 'warn', 'error', 'off'], {
-    topic: 'monitoring',
     default: 'info',
     documentation: 'Log level. `logging.level.root` takes precedence.',
   }),
@@ -90,30 +85,25 @@ export const SERVER_SETTINGS = {
     effect: NO_BROKER_TRAFFIC,
   }),
   'zeebe.log.appender': text({
-    topic: 'monitoring',
     default: 'Console',
     alias: '--json',
     documentation: 'Format of the log: `Console` for readable lines, `Stackdriver` or `JSON` for JSON.',
   }),
   'zeebe.log.stackdriver.serviceName': text({
-    topic: 'monitoring',
     field: 'log.service.name',
     default: 'zeebe',
     documentation: 'Name of the service in JSON logs.',
   }),
   'zeebe.log.stackdriver.serviceVersion': text({
-    topic: 'monitoring',
     field: 'log.service.version',
     default: 'development',
     documentation: 'Version of the service in JSON logs.',
   }),
   'zeebe.debug': toggle({
-    topic: 'monitoring',
     default: false,
     documentation: 'Whether the exporter `DebugLogExporter` writes every record to the server log.',
   }),
   'camunda.cloud.organization.id': text({
-    topic: 'monitoring',
     field: 'partitions.metrics.organizationId',
     default: DEFAULT_ORGANIZATION_ID,
     documentation: 'Value of the label `organizationId` of metrics.',
@@ -170,4 +160,4 @@ export const SERVER_SETTINGS = {
     alias: '--records',
     documentation: 'File to which every record is written as a line of JSON.',
   }),
-};
+});

@@ -1,15 +1,15 @@
 /** The table of all settings: everything that a file, the environment or a flag may say, each described once. */
 import type { Setting } from '../values/setting.js';
 import type { TreeSetting } from '../values/setting-tree.js';
-import { CLUSTER_SETTINGS } from './cluster-settings.js';
-import { DATA_SETTINGS } from './data-settings.js';
+import { CLUSTER_SETTINGS, NATS_SETTINGS } from './cluster-settings.js';
+import { BACKUP_SETTINGS, DATA_SETTINGS } from './data-settings.js';
 import { DOCUMENT_SETTINGS } from './document-settings.js';
 import { GATEWAY_SETTINGS } from './gateway-settings.js';
 import { IDENTITY_SETTINGS } from './identity-settings.js';
 import { NETWORK_SETTINGS } from './network-settings.js';
 import { NOTIFICATION_SETTINGS } from './notification-settings.js';
 import { POSTGRESQL_SETTINGS } from './postgresql-settings.js';
-import { PROCESSING_SETTINGS } from './processing-settings.js';
+import { BACK_PRESSURE_SETTINGS, ENGINE_SETTINGS, PROCESSING_SETTINGS } from './processing-settings.js';
 import { REST_SETTINGS } from './rest-settings.js';
 import { READ_MODEL_SETTINGS } from './read-model-settings.js';
 import { SECRET_SETTINGS } from './secret-settings.js';
@@ -19,8 +19,12 @@ import { SERVER_SETTINGS } from './server-settings.js';
 export const SETTINGS = {
   ...NETWORK_SETTINGS,
   ...DATA_SETTINGS,
+  ...BACKUP_SETTINGS,
   ...CLUSTER_SETTINGS,
+  ...NATS_SETTINGS,
   ...PROCESSING_SETTINGS,
+  ...BACK_PRESSURE_SETTINGS,
+  ...ENGINE_SETTINGS,
   ...GATEWAY_SETTINGS,
   ...SECURITY_SETTINGS,
   ...IDENTITY_SETTINGS,

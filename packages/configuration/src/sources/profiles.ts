@@ -52,7 +52,11 @@ export function settingsOfProfiles(
 }
 
 function conditionOf(document: SettingsDocument): GivenSetting | undefined {
-  return document.find(({ path }) => flatName(path) === CONDITION);
+  return document.find(isCondition);
+}
+
+export function isCondition({ path }: GivenSetting): boolean {
+  return flatName(path) === CONDITION;
 }
 
 /** Evaluates a profile expression such as `production & !test` or `eu | us`. */

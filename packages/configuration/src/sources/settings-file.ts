@@ -1,7 +1,7 @@
 /** Reads the text of a settings file. */
 import { readFileSync, statSync } from 'node:fs';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { ConfigurationError } from '../configuration-error.js';
 import { MAX_FILE_BYTES } from '../limits.js';
 

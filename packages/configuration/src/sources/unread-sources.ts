@@ -44,8 +44,8 @@ export function settingsOfJavaVariables(environment: Environment): readonly Give
 }
 
 export interface FurtherFiles {
-  /** The only configuration file whose settings are applied. */
-  readonly file: string | undefined;
+  /** The only configuration files whose settings are applied. */
+  readonly files: readonly string[];
   /** Directories in which Spring looks for `application.yaml` and its variants. */
   readonly directories: readonly string[];
   /** The settings that are known so far. They may name further configuration files. */
@@ -58,7 +58,7 @@ export interface FurtherFiles {
  * @throws ConfigurationError if a location cannot be inspected, because it might contain a security setting
  */
 export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSetting[] {
-  const { file, directories, settings, profiles } = further;
+  const { files, directories, settings, profiles } = further;
   const name = settings.findLast(({ path }) => flatName(path) === flatName('spring.config.name'));
   const baseNames = name === undefined ? ['application'] : itemsOf(name);
   const withProfiles = (path: string): readonly string[] => {
@@ -71,46 +71,48 @@ export function settingsOfFurtherFiles(further: FurtherFiles): readonly GivenSet
       ? baseNames.flatMap((base) => EXTENSIONS.flatMap((end) => withProfiles(join(path, base + end))))
       : withProfiles(path);
 
-  const usual = [...directories.filter((each) => existsSync(each)), ...(file === undefined ? [] : [file])];
+  const usual = [...directories.filter((each) => existsSync(each)), ...files];
   const paths = new Set(
-    [...usual, ...locationsIn(settings, file)].flatMap(filesAt).map((each) => resolve(each)),
+    [...usual, ...locationsIn(settings, files)].flatMap(filesAt).map((each) => resolve(each)),
   );
   const found: GivenSetting[] = [];
   // Iterating a set also visits the items that are added meanwhile, so imported files may import further files.
   for (const path of paths) {
-    if (!existsSync(path) || (file !== undefined && path === resolve(file))) continue;
+    if (!existsSync(path) || files.some((file) => path === resolve(file))) continue;
     const ofFile = settingsOfFile(path, profiles);
     found.push(...ofFile);
-    for (const imported of locationsIn(ofFile, path).flatMap(filesAt)) paths.add(resolve(imported));
+    for (const imported of locationsIn(ofFile, [path]).flatMap(filesAt)) paths.add(resolve(imported));
   }
   return found;
 }
 
 /**
  * Returns the paths of the further configuration files or directories that the settings name.
- * @param file the file that contains the settings. An import is relative to this file, or to the working directory.
+ * @param files the files that contain the settings. An import is relative to one of them, or to the working directory.
  */
-function locationsIn(settings: readonly GivenSetting[], file: string | undefined): readonly string[] {
+function locationsIn(settings: readonly GivenSetting[], files: readonly string[]): readonly string[] {
   return settings
     .filter(({ path }) => startsWithAny(flatName(path), LOCATIONS))
     .flatMap((setting) =>
       itemsOf(setting)
         .flatMap((group) => group.split(';'))
-        .flatMap((location) => pathsOf(location, setting, file)),
+        .flatMap((location) => pathsOf(location, setting, files)),
     );
 }
 
-function pathsOf(location: string, setting: GivenSetting, file: string | undefined): readonly string[] {
+function pathsOf(location: string, setting: GivenSetting, files: readonly string[]): readonly string[] {
   const required = location.replace(/^optional:/, '');
   // Class path locations are skipped, because they contain the defaults of Camunda's distribution and not the user's settings.
   if (required.startsWith('classpath:')) return [];
   const path = required.replace(/^file:(\/\/(?=\/))?/, '');
-  const existing = [path, resolve(parse(file ?? '').dir, path)].filter((each) => existsSync(each));
+  const existing = [path, ...files.map((file) => resolve(parse(file).dir, path))].filter((each) =>
+    existsSync(each),
+  );
   const isPlainPath = !/^\w{2,}:|[*[]/.test(path);
   if (existing.length > 0 || (isPlainPath && required !== location)) return existing;
   throw new ConfigurationError([
     `${nameOf(setting)} names settings that Grevy cannot read, and they might be about security. ` +
-      'Put them into one YAML file and name it with --config or GREVY_CONFIG.',
+      'Put them into a YAML file and name it with --config or GREVY_CONFIG.',
   ]);
 }
 

@@ -95,7 +95,7 @@ export class SettingsJudge {
     }
     const problem =
       `${nameOf(setting)} is about ${topic}, but Grevy does not read settings from there. ` +
-      'Set it as an environment variable, or in the one YAML file that --config or GREVY_CONFIG names.';
+      'Set it as an environment variable, or in a YAML file that --config or GREVY_CONFIG names.';
     return { kind: 'stop', topic, problem };
   }
 

@@ -39,16 +39,6 @@ export function isTree(value: RawValue | SettingTree | undefined): value is Sett
   return typeof value === 'object' && !Array.isArray(value);
 }
 
-/** Returns the tree with a leaf added. The leaf replaces any existing leaf or branch at its path. */
-export function withLeaf(target: SettingTree, path: readonly string[], leaf: RawValue): SettingTree {
-  const [first, ...rest] = path;
-  if (first === undefined) return target;
-  const name = Object.keys(target).find((each) => relaxed(each) === relaxed(first)) ?? first;
-  const below = Object.hasOwn(target, name) ? target[name] : undefined;
-  const value = rest.length === 0 ? leaf : withLeaf(isTree(below) ? below : {}, rest, leaf);
-  return { ...target, [name]: value };
-}
-
 /** The leaves with their names joined by dots. */
 export function leavesOf(target: SettingTree, prefix = ''): readonly (readonly [string, RawValue])[] {
   return Object.entries(target).flatMap(([name, value]) =>

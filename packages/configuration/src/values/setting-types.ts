@@ -29,61 +29,36 @@ interface Bounds {
 export function text<Field extends string = never>(
   entry: Entry<Field> & { readonly default: string },
 ): Setting<string, Field> {
-  return setting(
-    entry,
-    'string',
-    entry.default,
-    entry.default,
-    { type: ['string', 'number', 'boolean'] },
-    (raw) => oneText(raw, 'a string'),
-  );
+  return withDefault(entry, 'string', TEXT_SCHEMA, (raw) => oneText(raw, 'a string'));
 }
 
 /** Declares a string setting that may be missing. An empty string counts as missing. */
 export function optionalText<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<string | undefined, Field> {
-  const schema = { type: ['string', 'number', 'boolean'] };
-  return setting<string | undefined, Field>(entry, 'string', undefined, '', schema, (raw) => {
-    const given = oneText(raw, 'a string');
-    return given === '' ? undefined : given;
-  });
+  return optional(entry, 'string', TEXT_SCHEMA, 'a string', (given) => given);
 }
 
 export function toggle<Field extends string = never>(
   entry: Entry<Field> & { readonly default: boolean },
 ): Setting<boolean, Field> {
-  return setting(
-    entry,
-    'boolean',
-    entry.default,
-    String(entry.default),
-    { type: ['boolean', 'string'] },
-    (raw) => {
-      const given = oneText(raw, 'true or false').toLowerCase();
-      if (['true', 'yes', 'on', '1'].includes(given)) return true;
-      if (['false', 'no', 'off', '0'].includes(given)) return false;
-      throw new ValueFailure(`expected true or false, but got "${given}"`);
-    },
-  );
+  return withDefault(entry, 'boolean', { type: ['boolean', 'string'] }, (raw) => {
+    const given = oneText(raw, 'true or false').toLowerCase();
+    if (['true', 'yes', 'on', '1'].includes(given)) return true;
+    if (['false', 'no', 'off', '0'].includes(given)) return false;
+    throw new ValueFailure(`expected true or false, but got "${given}"`);
+  });
 }
 
 export function integer<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: number },
 ): Setting<number, Field> {
-  return setting(
-    entry,
-    'integer',
-    entry.default,
-    String(entry.default),
-    numberSchema('integer', entry),
-    (raw) => {
-      const given = oneText(raw, 'an integer');
-      const value = /^[+-]?\d+$/.test(given) ? Number(given) : Number.NaN;
-      if (!Number.isSafeInteger(value)) throw new ValueFailure(`expected an integer, but got "${given}"`);
-      return bounded(value, entry, String);
-    },
-  );
+  return withDefault(entry, 'integer', numberSchema('integer', entry), (raw) => {
+    const given = oneText(raw, 'an integer');
+    const value = /^[+-]?\d+$/.test(given) ? Number(given) : Number.NaN;
+    if (!Number.isSafeInteger(value)) throw new ValueFailure(`expected an integer, but got "${given}"`);
+    return bounded(value, entry, String);
+  });
 }
 
 /** Declares an integer setting that may be missing. */
@@ -91,32 +66,18 @@ export function optionalInteger<Field extends string = never>(
   entry: Entry<Field> & Bounds,
 ): Setting<number | undefined, Field> {
   const { parse } = integer({ ...entry, default: 0 });
-  return setting<number | undefined, Field>(
-    entry,
-    'integer',
-    undefined,
-    '',
-    numberSchema('integer', entry),
-    (raw) => (raw === '' ? undefined : parse(raw)),
-  );
+  return optional(entry, 'integer', numberSchema('integer', entry), 'an integer', parse);
 }
 
 export function decimal<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: number },
 ): Setting<number, Field> {
-  return setting(
-    entry,
-    'number',
-    entry.default,
-    String(entry.default),
-    numberSchema('number', entry),
-    (raw) => {
-      const given = oneText(raw, 'a number');
-      const value = given === '' ? Number.NaN : Number(given);
-      if (!Number.isFinite(value)) throw new ValueFailure(`expected a number, but got "${given}"`);
-      return bounded(value, entry, String);
-    },
-  );
+  return withDefault(entry, 'number', numberSchema('number', entry), (raw) => {
+    const given = oneText(raw, 'a number');
+    const value = given === '' ? Number.NaN : Number(given);
+    if (!Number.isFinite(value)) throw new ValueFailure(`expected a number, but got "${given}"`);
+    return bounded(value, entry, String);
+  });
 }
 
 /**
@@ -126,9 +87,8 @@ export function decimal<Field extends string = never>(
 export function duration<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number; readonly rejectsDoubtfulUnit?: true },
 ): Setting<number, Field> {
-  const schema = { type: ['string', 'integer'] };
   const defaultText = textOf(entry.default, formatDuration);
-  return setting(entry, 'duration', parseDurationMs(defaultText), defaultText, schema, (raw) => {
+  return setting(entry, 'duration', parseDurationMs(defaultText), defaultText, AMOUNT_SCHEMA, (raw) => {
     const given = oneText(raw, 'a duration');
     const advice = entry.rejectsDoubtfulUnit && adviceOnPeriod(given);
     if (advice !== undefined) throw new ValueFailure(advice);
@@ -143,7 +103,6 @@ export function duration<Field extends string = never>(
 export function retention<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number | undefined, Field> {
-  const schema = { type: ['string', 'integer'] };
   const defaultText = textOf(entry.default, formatDuration);
   const parse = (raw: RawValue) => {
     const given = oneText(raw, 'a duration');
@@ -154,7 +113,7 @@ export function retention<Field extends string = never>(
     return adviceOnPeriod(given) === undefined ? durationMs : undefined;
   };
   return {
-    ...setting(entry, 'duration or unlimited', parse(defaultText), defaultText, schema, parse),
+    ...setting(entry, 'duration or unlimited', parse(defaultText), defaultText, AMOUNT_SCHEMA, parse),
     deletes: true,
   };
 }
@@ -163,9 +122,8 @@ export function retention<Field extends string = never>(
 export function dataSize<Field extends string = never>(
   entry: Entry<Field> & Bounds & { readonly default: string | number },
 ): Setting<number, Field> {
-  const schema = { type: ['string', 'integer'] };
   const defaultText = textOf(entry.default, formatDataSize);
-  return setting(entry, 'size', parseDataSizeBytes(defaultText), defaultText, schema, (raw) =>
+  return setting(entry, 'size', parseDataSizeBytes(defaultText), defaultText, AMOUNT_SCHEMA, (raw) =>
     bounded(parseDataSizeBytes(oneText(raw, 'a size')), entry, String),
   );
 }
@@ -177,11 +135,7 @@ export function dataSize<Field extends string = never>(
 export function lowestKey<Field extends string = never>(
   entry: Entry<Field>,
 ): Setting<number | undefined, Field> {
-  const schema = { type: ['string', 'integer'] };
-  return setting<number | undefined, Field>(entry, 'key', undefined, '', schema, (raw) => {
-    const given = oneText(raw, 'a key');
-    return given === '' ? undefined : parseLowestKey(given);
-  });
+  return optional(entry, 'key', AMOUNT_SCHEMA, 'a key', parseLowestKey);
 }
 
 /**
@@ -191,11 +145,9 @@ export function choice<Word extends string, Field extends string = never>(
   words: readonly Word[],
   entry: Entry<Field> & { readonly default: Word; readonly otherwise?: Word },
 ): Setting<Word, Field> {
-  return setting(
+  return withDefault(
     entry,
     words.join(', '),
-    entry.default,
-    entry.default,
     entry.otherwise === undefined ? { enum: words } : { type: 'string' },
     (raw) => {
       const given = oneText(raw, words.join(', '));
@@ -252,6 +204,8 @@ export function positions<Field extends string = never>(
   );
 }
 
+const TEXT_SCHEMA: JsonSchema = { type: ['string', 'number', 'boolean'] };
+const AMOUNT_SCHEMA: JsonSchema = { type: ['string', 'integer'] };
 const LIST_SCHEMA: JsonSchema = { type: ['array', 'string'], items: { type: ['string', 'integer'] } };
 
 function textOf(value: string | number, format: (value: number) => string): string {
@@ -262,6 +216,30 @@ function itemsOf(raw: RawValue): readonly string[] {
   return (typeof raw === 'string' ? raw.split(',') : raw)
     .map((item) => item.trim())
     .filter((item) => item !== '');
+}
+
+/** Declares a setting whose default is written as it is. */
+function withDefault<T, Field extends string>(
+  entry: Entry<Field> & { readonly default: T },
+  type: string,
+  schema: JsonSchema,
+  parse: (raw: RawValue) => T,
+): Setting<T, Field> {
+  return setting(entry, type, entry.default, String(entry.default), schema, parse);
+}
+
+/** Declares a setting without a default. An empty string counts as missing. */
+function optional<T, Field extends string>(
+  entry: Entry<Field>,
+  type: string,
+  schema: JsonSchema,
+  expected: string,
+  parse: (given: string) => T,
+): Setting<T | undefined, Field> {
+  return setting<T | undefined, Field>(entry, type, undefined, '', schema, (raw) => {
+    const given = oneText(raw, expected);
+    return given === '' ? undefined : parse(given);
+  });
 }
 
 function setting<T, Field extends string>(

@@ -14,7 +14,7 @@ export type NoEffect = Extract<Effect, { readonly kind: 'none' }>;
 
 /** Where the configuration reference lists a setting: under a topic, or in the list of settings that have no effect. */
 export type Listing =
-  | { readonly topic: Topic; readonly effect?: Exclude<Effect, NoEffect> }
+  | { readonly topic?: Topic; readonly effect?: Exclude<Effect, NoEffect> }
   | { readonly topic?: never; readonly effect: NoEffect };
 
 /** A fragment of a JSON schema (draft 2020-12). */
@@ -53,3 +53,14 @@ export interface Setting<T, Field extends string = string> {
 }
 
 export const APPLIED: Effect = { kind: 'applied' };
+
+/** Lists the settings of a table under a topic, except those that name another one or have no effect. */
+export function inTopic<Table extends Record<string, Pick<Setting<unknown>, 'topic' | 'effect'>>>(
+  topic: Topic,
+  table: Table,
+): Table {
+  for (const setting of Object.values(table)) {
+    if (setting.effect.kind !== 'none') Object.assign(setting, { topic: setting.topic ?? topic });
+  }
+  return table;
+}

@@ -1,10 +1,11 @@
 /** The documents of prompts and of tools' results, in the forms that language models read (spec 34 §6.8). */
 import { GatewayError, type JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
+import { charsetOf } from '@grevy/protocol/text';
 import type { ConnectorContext } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { MAX_PROMPT_DOCUMENT_BYTES } from '../limits.js';
-import { decodeText } from '../network/http-message.js';
+import { readText } from '../text.js';
 import type { Message, UserMessage } from './messages.js';
 
 export type Part =
@@ -115,7 +116,10 @@ function textOf(text: string): readonly Part[] {
 function partOf(content: Buffer, contentType: string, fileName: string): Part {
   const mediaType = contentType.replace(/;.*/, '').trim().toLowerCase();
   if (TEXT.test(mediaType))
-    return { kind: 'text', text: `Document ${fileName}:\n${decodeText(content, contentType)}` };
+    return {
+      kind: 'text',
+      text: `Document ${fileName}:\n${readText(content, charsetOf(contentType), `The document '${fileName}'`)}`,
+    };
   if (FILE.test(mediaType)) return { kind: 'file', mediaType, fileName, base64: content.toString('base64') };
   throw new ConnectorInputError(
     `The document '${fileName}' is of type ${mediaType}. A prompt takes text, JSON, XML, YAML, PDF, JPEG, PNG, GIF and WebP.`,

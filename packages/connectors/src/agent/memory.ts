@@ -53,6 +53,7 @@ const readContext = input.object({
 const readConversation = input.object({
   messages: input.list(readMessage),
   mcpServers: input.optional(input.list(readMcpServer)),
+  // Releases up to 1.7 stored the servers of a long conversation under this name.
   gateways: input.optional(input.list(readMcpServer), []),
 });
 
@@ -98,7 +99,7 @@ export async function saveMemory(
 ): Promise<JsonObject> {
   const { elementId, elementInstanceKey, processInstanceKey, processDefinitionKey } = job;
   const { id, revision, metrics, toolElementIds, discovering } = memory;
-  const content = conversationJson(memory, storage);
+  const content = conversationJson(memory);
   return {
     agentConversationId: id,
     revision: revision + 1,
@@ -113,17 +114,9 @@ export async function saveMemory(
   };
 }
 
-/**
- * Serialises the conversation. Each message has its text twice: in `content` for processes, and in `text` for workers of the
- * previous release. If that is too large for a variable, `text` is left out. The key `mcpServers` is then renamed, so that older
- * workers reject the conversation instead of misreading it (ADR 161).
- */
-function conversationJson({ messages, mcpServers }: Memory, storage: Storage): string {
-  const written = messages.map((message) => ({ ...message, content: contentOf(message) }));
-  const both = jsonText({ messages: written, mcpServers });
-  if (storage.type !== 'in-process' || Buffer.byteLength(both) <= MAX_CONVERSATION_VARIABLE_BYTES)
-    return both;
-  return jsonText({ messages: written.map((each) => ({ ...each, text: undefined })), gateways: mcpServers });
+function conversationJson({ messages, mcpServers }: Memory): string {
+  const written = messages.map((message) => ({ ...message, text: undefined, content: contentOf(message) }));
+  return jsonText({ messages: written, mcpServers });
 }
 
 /** Throws if the memory is too large, so that no call is paid for whose answer could not be stored. */

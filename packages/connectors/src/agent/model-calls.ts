@@ -65,7 +65,7 @@ export async function askModel(
 function countCall({ metrics, revision }: Memory, { data, context: { element, job } }: AgentJob): void {
   const watched = CALLING_JOBS.get(element) ?? new RecentCache<string, Set<string>>(MAX_WATCHED_AGENTS);
   CALLING_JOBS.set(element, watched);
-  const jobs = watched.get(`${job.elementInstanceKey} ${revision}`, () => new Set());
+  const jobs = watched.obtain(`${job.elementInstanceKey} ${revision}`, () => new Set());
   const replaced = jobs.size - Number(jobs.has(job.key));
   const { maxModelCalls } = data.limits;
   if (metrics.modelCalls + replaced >= maxModelCalls) {

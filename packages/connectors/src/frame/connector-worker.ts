@@ -9,7 +9,8 @@ import {
 import { lackingInputsOf } from '@grevy/api/lacking-connector-inputs';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import { messageOf } from '@grevy/protocol/message-of';
-import { CONNECTOR_WORKER, COPY_NOTICE } from '@grevy/protocol/restored-copy';
+import { CONNECTOR_WORKER } from '@grevy/protocol/restored-copy';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { BUILT_IN_CONNECTORS, type LazyConnector } from '../built-in-connectors.js';
 import type { Connector } from '../connector.js';
 import type { DeployedElement } from '../gateway/deployed-model.js';
@@ -87,7 +88,8 @@ export function openConnectorWorker(
       const message = messageOf(error);
       // A server that is a restored copy rejects every poll for as long as it runs, so that error is logged as a warning only
       // once.
-      const isCopy = message.endsWith(COPY_NOTICE);
+      const isCopy =
+        error instanceof GatewayError && errorReasonOf(error.description)?.kind === 'RESTORED_COPY';
       log[isGatewayDown || (isCopy && hasReportedCopy) ? 'debug' : 'warn'](
         `Connector ${entry.type}: ${message}`,
       );

@@ -3,12 +3,13 @@
  * [document]}` (spec 34 §2.5).
  */
 import type { JsonValue } from '@grevy/client';
+import { charsetOf } from '@grevy/protocol/text';
 import { ConnectorInputError } from '../errors.js';
 import { type Documents, isDocumentReference } from '../gateway/documents.js';
 import { markUntrusted, TYPE_KEY } from '../gateway/untrusted-documents.js';
 import { input } from '../input.js';
 import { childrenOf, isJsonList, isJsonObject, parseJson, plainText } from '../json.js';
-import { decodeText } from '../network/http-message.js';
+import { readText } from '../text.js';
 import { durationMs, evaluateExpression, type ExpressionRuntime } from './expressions.js';
 
 export const FUNCTION_KEY = 'camunda.function.type';
@@ -27,12 +28,16 @@ type DocumentFunction = (
 
 const FUNCTIONS = {
   async getText(documents, subject, charset) {
-    const { content, contentType } = await documents.read(subject);
-    return decodeText(content, charset === undefined ? contentType : `charset=${charset}`);
+    const { content, contentType, fileName } = await documents.read(subject);
+    return readText(
+      content,
+      charsetOf(charset === undefined ? contentType : `charset=${charset}`),
+      `The document '${fileName}'`,
+    );
   },
   async getJson(documents, subject, expression, runtime) {
-    const { content, contentType } = await documents.read(subject);
-    const json = parseDocument(decodeText(content, contentType));
+    const { content, contentType, fileName } = await documents.read(subject);
+    const json = parseDocument(readText(content, charsetOf(contentType), `The document '${fileName}'`));
     return markUntrusted(
       expression === undefined
         ? json

@@ -58,7 +58,7 @@ function errorFunction(
  * @throws ConnectorInputError if the text is not valid FEEL
  */
 export function compileExpression(name: string, text: string): FeelExpression {
-  const compiled = COMPILED.get(text, () => compile(text.trim().replace(/^=/, '')));
+  const compiled = COMPILED.obtain(text, () => compile(text.trim().replace(/^=/, '')));
   if (!compiled.ok) throw new ConnectorInputError(`The ${name} is not valid: ${compiled.failure.message}`);
   return compiled.expression;
 }

@@ -70,10 +70,7 @@ class GuardedContext extends FeelContext {
   }
 }
 
-/**
- * Whether the server might mask variables. The result is false only if the server's health response says that it has no masks.
- * Version 1.5 does not report this, so the result is true for it.
- */
+/** Whether the server might mask variables. The result is false only if its health response says that it has no masks. */
 export async function hasMasks(rest: RestGateway): Promise<boolean> {
   try {
     const health = parseJson((await rest.send({ method: 'GET', path: '/grevy/health' })).body.toString());

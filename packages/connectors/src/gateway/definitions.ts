@@ -20,7 +20,7 @@ export class Definitions {
    * @throws GatewayError if the model cannot be read
    */
   model(processDefinitionKey: string): Promise<DeployedModel> {
-    return this.#models.get(processDefinitionKey, () =>
+    return this.#models.obtain(processDefinitionKey, () =>
       this.#read(processDefinitionKey).catch((error: unknown) => {
         this.#models.delete(processDefinitionKey);
         throw error;

@@ -1,6 +1,6 @@
 /** Hands an event to the engine, for the elements of all versions that have accepted it (spec 34 §4.2, ADR 160). */
 import { GatewayError, type JsonObject } from '@grevy/client';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import type { Correlation } from '../inbound-connector.js';
 import { SYNCHRONOUS_RESULT_TIMEOUT_MS } from '../limits.js';

@@ -3,11 +3,11 @@
  * variables, and no other inbound element receives the message (ADR 160).
  */
 import { GatewayError, type JsonValue } from '@grevy/client';
-import { OUTDATED_INBOUND_EVENT, upgradeNotFinishedMessage } from '@grevy/protocol';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { RestGateway } from '../gateway/rest-gateway.js';
 import type { Correlation } from '../inbound-connector.js';
 import { jsonText } from '../json.js';
-import { type Acceptance, type InboundMessage, isAcceptance, type Verdict } from './event-reader.js';
+import type { Acceptance, InboundMessage, Verdict } from './event-reader.js';
 
 /**
  * The inbound elements that receive one message. The first element's settings decide whether the connector waits until the
@@ -23,7 +23,7 @@ interface Knowledge {
 type Acknowledgement = Omit<Correlation, 'outcome'>;
 
 export function isOutdated(error: unknown): boolean {
-  return error instanceof GatewayError && error.message.includes(OUTDATED_INBOUND_EVENT);
+  return error instanceof GatewayError && errorReasonOf(error.description)?.kind === 'OUTDATED_INBOUND_EVENT';
 }
 
 /**
@@ -40,8 +40,10 @@ export async function sendMessage(
   const { tenantId } = element.definition;
   const messages = receivers.flatMap(({ message }) => message ?? []);
   const messageId = messages.find((each) => each.messageId !== undefined)?.messageId;
-  const send = async (inbound: object | undefined, timeToLive: number): Promise<Correlation> => {
-    const message = { name, correlationKey, variables, tenantId, inbound };
+  const inbound = inboundEventOf(receivers, knowledge);
+  const message = { name, correlationKey, variables, tenantId, inbound };
+  const timeToLive = Math.max(...messages.map((each) => each.timeToLive));
+  try {
     if (isSynchronous)
       return {
         ...(await rest.post<Acknowledgement>('/messages/correlation', message)),
@@ -52,22 +54,6 @@ export async function sendMessage(
       ...(await rest.post<Acknowledgement>('/messages/publication', publication)),
       outcome: 'published',
     };
-  };
-  const timeToLive = Math.max(...messages.map((each) => each.timeToLive));
-  try {
-    return await send(inboundEventOf(receivers, knowledge), timeToLive).catch((error: unknown) => {
-      if (!isUnsupported(error)) throw error;
-      // This gateway cannot limit a message to certain process versions, so send a plain message, which reaches all versions. But
-      // fail if some version must not get the event. A version is barred if its listener is down, or has not authenticated the
-      // sender.
-      const bar = knowledge.verdicts.find((each) => !isAcceptance(each) && each.kind === 'barred');
-      if (bar === undefined) return send(undefined, timeToLive);
-      throw new GatewayError(
-        'PublishMessage',
-        'UNAVAILABLE',
-        upgradeNotFinishedMessage('A message for some versions'),
-      );
-    });
   } catch (error) {
     const isRepeated = error instanceof GatewayError && error.code === 'ALREADY_EXISTS';
     if (isRepeated && messageId !== undefined) return { outcome: 'duplicate', tenantId };
@@ -94,16 +80,4 @@ function inboundEventOf(receivers: Receivers, { verdicts, latestDefinitionKey }:
     variants,
     excludedFingerprints: [...known].filter((fingerprint) => !included.has(fingerprint)),
   };
-}
-
-/**
- * Whether the gateway rejects the field `inbound`, because the cluster is being upgraded or the gateway's release does not know
- * it.
- */
-function isUnsupported(error: unknown): boolean {
-  return (
-    error instanceof GatewayError &&
-    (error.message.includes(upgradeNotFinishedMessage('')) ||
-      (error.code === 'INVALID_ARGUMENT' && error.message.includes('[inbound]')))
-  );
 }

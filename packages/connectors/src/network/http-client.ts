@@ -103,7 +103,7 @@ export class HttpClient {
   #poolWith(tls: ClientTls | undefined): ConnectionPool {
     if (tls === undefined) return this.#pool;
     const key = createHash('sha256').update(JSON.stringify(tls)).digest('base64');
-    return this.#tlsPools.get(
+    return this.#tlsPools.obtain(
       key,
       () => new ConnectionPool({ ...this.#pool.options, tls: { secureContext: secureContextOf(tls) } }),
     );

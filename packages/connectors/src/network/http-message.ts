@@ -1,6 +1,7 @@
 /** Defines the requests and responses of the HTTP client that connectors use. */
+import { charsetOf } from '@grevy/protocol/text';
 import { retryAfterMsOf } from '@grevy/runtime/outgoing';
-import { asWindows1252 } from '@grevy/xml';
+import { readText } from '../text.js';
 import { MAX_RETRY_AFTER_MS } from '../limits.js';
 
 /** The TLS settings of a request. Certificates and keys are PEM texts. */
@@ -63,19 +64,11 @@ export class HttpResponse {
     return this.headers.find(([each]) => each.toLowerCase() === name.toLowerCase())?.[1];
   }
 
+  /**
+   * Decodes the body in the charset that the response declares, or else in UTF-8.
+   * @throws ConnectorError if the bytes do not fit
+   */
   text(): string {
-    return decodeText(this.body, this.header('content-type'));
-  }
-}
-
-/** Decodes bytes in the charset that the content type names, or in UTF-8 if it names none or an unknown one. */
-export function decodeText(bytes: Uint8Array, contentType = ''): string {
-  try {
-    const decoder = new TextDecoder(/charset="?([\w.:-]+)/i.exec(contentType)?.[1]);
-    const text = decoder.decode(bytes);
-    // Some versions of Node.js, including 20.20, wrongly decode windows-1252 as ISO-8859-1, so the result is corrected.
-    return decoder.encoding === 'windows-1252' ? asWindows1252(text) : text;
-  } catch {
-    return new TextDecoder().decode(bytes);
+    return readText(this.body, charsetOf(this.header('content-type')), 'The response');
   }
 }

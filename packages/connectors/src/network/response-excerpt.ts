@@ -4,6 +4,7 @@
  * recognize the values of masked variables in the excerpt, and hide them.
  */
 import type { JsonValue } from '@grevy/client';
+import { charsetOf, lossyText } from '@grevy/protocol/text';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
 import { isJsonList, isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_EXCERPT_CHARACTERS } from '../limits.js';
@@ -25,7 +26,7 @@ const JSON_STRING = /"(?:[^"\\]|\\.?)*(")?/g;
 
 /** Returns the masked beginning of a response's body, or an empty string if there is no body. */
 export function excerptOf(response: HttpResponse, mask: SecretMask): string {
-  const text = response.text().trim();
+  const text = lossyText(response.body, charsetOf(response.header('content-type'))).trim();
   const type = response.header('content-type')?.split(';', 1)[0]?.trim() ?? '';
   if (text === '') return '';
   if (BINARY_TYPE.test(type) || isBinary(text))

@@ -82,7 +82,7 @@ export async function tokenForClient(client: ClientCredentials, call: TokenCall)
  */
 export function tokenForRefreshToken(grant: RefreshGrant, call: TokenCall): Promise<Token> {
   const { oauthTokenEndpoint, clientId, clientSecret, refreshToken } = grant;
-  const rotation = ROTATIONS.get(
+  const rotation = ROTATIONS.obtain(
     hashOf([oauthTokenEndpoint, clientId, refreshToken, call.network.tokenScope]),
     () => ({
       newest: refreshToken,

@@ -1,19 +1,19 @@
 /** Converts an HTTP response to the value that expressions see (spec 34 §3.3). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
+import { charsetOf, knownCharset } from '@grevy/protocol/text';
 import { type ConnectorError, ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { parseJson } from '../json.js';
 import { reasonOf, rejectedCall } from '../network/failed-call.js';
-import { decodeText, type HttpResponse } from '../network/http-message.js';
+import type { HttpResponse } from '../network/http-message.js';
+import { readText } from '../text.js';
 
 const encoding: Input<string> = (value, path) => {
-  try {
-    return new TextDecoder(input.text(value, path)).encoding;
-  } catch {
-    throw invalidInput(path, 'the name of a character encoding, such as UTF-8 or ISO-8859-1', value);
-  }
+  const charset = knownCharset(input.text(value, path));
+  if (charset !== undefined) return charset;
+  throw invalidInput(path, 'the name of a character encoding, such as UTF-8 or ISO-8859-1', value);
 };
 
 export const readReturnFormat = input.object({
@@ -38,8 +38,16 @@ export async function restResponseOf(
 }
 
 function bodyIn({ choice = 'JSON', encoding: charset }: ReturnFormat, response: HttpResponse): JsonValue {
-  if (choice !== 'TEXT') return choice === 'JSON' ? bodyOf(response) : null;
-  return charset === undefined ? response.text() : decodeText(response.body, `charset=${charset}`);
+  if (choice === 'DOCUMENT' || (choice === 'JSON' && response.body.length === 0)) return null;
+  const advice =
+    ', or set documentReturnFormat.encoding, or the choice DOCUMENT. The request has been carried out';
+  const text = readText(
+    response.body,
+    charset ?? charsetOf(response.header('content-type')),
+    'The response',
+    advice,
+  );
+  return choice === 'TEXT' ? text : valueOf(text);
 }
 
 export function statusError(response: HttpResponse, prefix = '', suffix = ''): ConnectorError {
@@ -50,13 +58,18 @@ export function statusError(response: HttpResponse, prefix = '', suffix = ''): C
   });
 }
 
-/**
- * Returns a response's body, or null if it is empty. A JSON object or array is parsed regardless of the content type, and
- * anything else is a string.
- */
+/** Returns a response's body, or null if it is not text. An error page in a wrong charset must not hide the status. */
 export function bodyOf(response: HttpResponse): JsonValue {
-  if (response.body.length === 0) return null;
-  const text = response.text();
+  try {
+    return valueOf(response.text());
+  } catch {
+    return null;
+  }
+}
+
+/** An empty body is null. A JSON object or array is parsed regardless of the content type, and anything else is a string. */
+function valueOf(text: string): JsonValue {
+  if (text === '') return null;
   try {
     return /^\s*[[{]/.test(text) ? parseJson(text) : text;
   } catch {

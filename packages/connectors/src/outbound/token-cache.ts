@@ -52,7 +52,7 @@ export function hashOf(credentials: unknown): string {
  * the cause may be specific to the first job.
  */
 export async function cachedToken(key: string, fetch: () => Promise<Token>): Promise<Token> {
-  const entry = TOKENS.get(key, () => ({}));
+  const entry = TOKENS.obtain(key, () => ({}));
   const seen = entry.token;
   const kept = seen && (await seen.catch(() => undefined));
   if (kept !== undefined && performance.now() < kept.renewAtMs) return kept;

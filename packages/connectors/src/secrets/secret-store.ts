@@ -11,7 +11,7 @@ import {
   secretInEnvironment,
   secretPathOf,
 } from '@grevy/runtime/secret-layout';
-import { UndecodableText } from '@grevy/runtime/text-file';
+import { UndecodableText } from '@grevy/protocol/text';
 import { ConnectorInputError } from '../errors.js';
 import { type HostPattern, parseHostPattern } from '@grevy/runtime/outgoing/host-pattern';
 import { ServerSecrets } from './server-secrets.js';

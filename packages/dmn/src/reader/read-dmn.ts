@@ -28,6 +28,8 @@ export interface ReadDmnOptions {
   readonly onProblem?: (problem: DmnProblem) => void;
   /** Receives counts of the work while the file is read. */
   readonly meter?: DmnReadMeter | undefined;
+  /** Whether a server has stored the file. It may then be in UTF-16 without a byte order mark, or declare another encoding than its mark. */
+  readonly isStored?: boolean;
 }
 
 type Read =
@@ -40,16 +42,19 @@ const UNPARSABLE = 'Failed to parse DMN: org.camunda.bpm.model.dmn.DmnModelExcep
  * Reads a DMN file of version 1.1 to 1.5. It must be valid against the schema of its version, and all its
  * expressions must be FEEL that can be parsed: one that cannot makes the whole file invalid.
  */
-export function readDmn(bytes: Uint8Array, { onProblem, meter }: ReadDmnOptions = {}): DmnReadResult {
-  const read = readFile(bytes, meter);
+export function readDmn(
+  bytes: Uint8Array,
+  { onProblem, meter, isStored = false }: ReadDmnOptions = {},
+): DmnReadResult {
+  const read = readFile(bytes, meter, isStored);
   if (read.ok) return read;
   const { problems = [{ message: read.failure }], ...failure } = read;
   for (const problem of problems) onProblem?.(problem);
   return failure;
 }
 
-function readFile(bytes: Uint8Array, meter: DmnReadMeter | undefined): Read {
-  const parsed = parseXml(bytes, meter);
+function readFile(bytes: Uint8Array, meter: DmnReadMeter | undefined, isStored: boolean): Read {
+  const parsed = parseXml(bytes, meter, isStored ? 'stored' : 'new');
   if (!parsed.ok) return unparsable(parsed.fatal.line, parsed.fatal.message);
   const { root } = parsed.document;
   const schema = dmnSchema(root.namespace);

@@ -57,7 +57,7 @@ function outdatedDecisions(state: EngineState, key: Key): readonly OutdatedDefin
   const decisions = state.decisionsOf(key).filter(({ value }) => value.deploymentKey === NO_KEY);
   if (graph === undefined || decisions.length === 0) return [];
   const { resourceName, tenantId } = graph;
-  const read = readDmn(graph.resource);
+  const read = readDmn(graph.resource, { isStored: true });
   return decisions.flatMap(({ value: { decisionId: id, version } }) =>
     read.ok && (read.model.decisionById(id)?.versionTag ?? '') !== ''
       ? { kind: 'decision', id, version, tenantId, resourceName, ignoredFeatures: VERSION_TAGS }

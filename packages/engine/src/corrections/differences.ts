@@ -2,10 +2,9 @@
 import { MAX_PATH_STEPS } from '@grevy/protocol';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
-import { successorsOf } from './loops/row-identity.js';
+import { areInPlace, indexesOfEqualRows } from './loops/equal-rows.js';
 
 export interface Difference {
-  /** The path of the difference. List indexes in it are those of the value after the change. */
   readonly path: readonly PathStep[];
   readonly before: JsonTree | undefined;
   readonly after: JsonTree | undefined;
@@ -13,7 +12,7 @@ export interface Difference {
 
 /**
  * Yields the differences between two JSON values. If a list has gained, lost or moved an item, the whole list is yielded as one
- * difference. Independently of that, each list item that was edited is yielded as a difference of its own.
+ * difference. The items of a list are compared by position, unless one of them has moved.
  */
 export function* differencesOf(
   before: JsonTree | undefined,
@@ -26,14 +25,10 @@ export function* differencesOf(
       yield* differencesOf(before.children.get(name), after.children.get(name), [...path, name]);
   } else if (before?.isList === true && after?.isList === true && path.length < MAX_PATH_STEPS) {
     const [oldRows, rows] = [[...before.children.values()], [...after.children.values()]];
-    const successors = successorsOf(oldRows.map(textOf), rows.map(textOf));
-    if (rows.length !== oldRows.length || successors.some((next, index) => next?.index !== index))
-      yield { path, before, after };
-    for (const [index, next] of successors.entries())
-      if (next?.isReplaced === true)
-        yield { path: [...path, next.index + 1], before: oldRows[index], after: rows[next.index] };
-      else if (next !== undefined)
-        yield* differencesOf(oldRows[index], rows[next.index], [...path, next.index + 1]);
+    const isInPlace = areInPlace(indexesOfEqualRows(oldRows.map(textOf), rows.map(textOf)));
+    if (!isInPlace || rows.length !== oldRows.length) yield { path, before, after };
+    for (const [index, row] of isInPlace ? rows.slice(0, oldRows.length).entries() : [])
+      yield* differencesOf(oldRows[index], row, [...path, index + 1]);
   } else {
     yield { path, before, after };
   }

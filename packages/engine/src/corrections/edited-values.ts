@@ -10,7 +10,6 @@ import {
   type ValueOf,
 } from '@grevy/protocol';
 import type { CorrectionReason, PathProblem } from '@grevy/protocol/correction-reason';
-import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 import {
   formatVariablePath,
@@ -95,7 +94,7 @@ export function applyEdits(all: readonly TargetedEdit[]): Edits | CorrectionReje
   }
   const changing = all.filter(({ edit }) => edit.comparesOnly !== true);
   const given: GivenVariable[] = [];
-  for (const group of groupBy(changing, ({ scope, edit }) => `${scope.key} ${edit.path[0]}`).values()) {
+  for (const group of Map.groupBy(changing, ({ scope, edit }) => `${scope.key} ${edit.path[0]}`).values()) {
     for (const { scope, previous, edit } of group.slice(0, 1)) {
       const variable = { scope, name: edit.path[0], previous, edits: group.map((each) => each.edit) };
       const value = editedValue(variable);
@@ -146,7 +145,7 @@ function edited(
     return { kind: 'OVERLAPPING_EDITS', path, otherPath };
   }
   const children = new Map<PathStep, JsonText | undefined>();
-  for (const [step = '', inner] of groupBy(edits, ({ path }) => path[depth])) {
+  for (const [step = '', inner] of Map.groupBy(edits, ({ path }) => path[depth])) {
     const [first] = inner;
     if (first === undefined) continue;
     if (tree === undefined) return invalid(first, 'MISSING');
@@ -161,7 +160,7 @@ function edited(
 }
 
 /** Compares values by meaning, because a client may send `10.0` back as `10`, and fields in another order. */
-function areEqual(stored: JsonTree | undefined, expected: JsonTree, depth = 0): boolean {
+export function areEqual(stored: JsonTree | undefined, expected: JsonTree, depth = 0): boolean {
   if (stored === undefined || depth > MAX_PATH_STEPS || stored.text === expected.text)
     return stored?.text === expected.text;
   if (stored.isList !== expected.isList || stored.isObject !== expected.isObject) return false;

@@ -79,29 +79,6 @@ export function innerInstancesOf(state: EngineState, key: Key): readonly Element
   return inner.filter(({ value }) => !state.hasLostDefinition(value));
 }
 
-export function containsFailedStep(state: EngineState, key: Key): boolean {
-  return (
-    incidentBeforeCompletion(state, key) !== undefined ||
-    innerInstancesOf(state, key).some((inner) => containsFailedStep(state, inner.key))
-  );
-}
-
-/**
- * Whether a scope has only just begun, and so has not used its input variables yet: no element in it has finished, and no worker
- * has activated one of its jobs.
- */
-export function hasOnlyBegun(processing: Processing, key: Key): boolean {
-  const { state } = processing;
-  const { jobKey, state: phase } = state.instanceOf(key);
-  if (phase === 'ELEMENT_COMPLETING' || state.jobs.get(jobKey)?.state === 'ACTIVATED') return false;
-  return innerInstancesOf(state, key).every((inner) => {
-    const { element } = contextOf(processing, ELEMENTS, inner.key, inner.value);
-    const incoming = 'incoming' in element ? element.incoming : [];
-    const isFirst = incoming.every(({ source }) => source.elementType === 'START_EVENT');
-    return isFirst && element.elementType !== 'MULTI_INSTANCE_BODY' && hasOnlyBegun(processing, inner.key);
-  });
-}
-
 /** Returns the key of the incident of an element instance or its job, unless the instance is already completing. */
 export function incidentBeforeCompletion(state: EngineState, key: Key): Key | undefined {
   const instance = state.instanceOf(key);

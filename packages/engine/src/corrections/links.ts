@@ -54,10 +54,13 @@ export const linksOfTarget = memoize((target: MappedTarget): readonly Link[] => 
 });
 
 export const linksOfExpression = memoize((expression: Expression): readonly Link[] =>
-  expression.kind === 'static'
-    ? []
-    : mappedTargetsOf({ targets: [{ name: '', source: expression.text }] }).flatMap(linksOfTarget),
+  expression.kind === 'static' ? [] : linksOfSource(expression.text),
 );
+
+/** @param source the text of a FEEL expression, without the leading `=` */
+export function linksOfSource(source: string): readonly Link[] {
+  return mappedTargetsOf({ targets: [{ name: '', source }] }).flatMap(linksOfTarget);
+}
 
 export function overlap(one: readonly PathStep[], other: readonly PathStep[]): boolean {
   return isWithin(one, other) || isWithin(other, one);

@@ -4,13 +4,15 @@ import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import { findDroppedField } from './checks/dropped-fields.js';
-import { findLoopFault, findOverwrittenMask } from './checks/loop-faults.js';
-import { findFixedObstacle, findOutdatedCopies } from './checks/obstacles.js';
+import { findOverwrittenMask } from './checks/finished-rows.js';
+import { findLoopFault } from './checks/loop-rule.js';
+import { findFixedObstacle, findOutdatedCopies, findUnfollowedCopies } from './checks/obstacles.js';
+import { findOtherCase } from './checks/other-case.js';
 import { findStrayVariable } from './checks/stray-variables.js';
 import { inputCopiesOf } from './copies.js';
 import type { GivenVariable } from './edited-values.js';
 import type { FailedStep } from './failed-step.js';
-import { ChangePlan } from './plan/change-plan.js';
+import { ChangePlan, type ChangeRequest } from './plan/change-plan.js';
 import { CorrectionRejection } from './rejection.js';
 
 type Correction = ValueOf<'VARIABLE_DOCUMENT'>;
@@ -35,7 +37,8 @@ export function planCorrection(
     return isMeant;
   };
   const refreshes = refreshesCopies ? 'ALL' : 'FAILED_STEPS';
-  const plan = ChangePlan.of(processing, { given, steps, refreshes, maskedVariables, isNamed });
+  const request = { given, steps, refreshes, maskedVariables, isNamed } as const;
+  const plan = planKeepingLists(processing, request, correction.isForced);
   if (plan instanceof Rejection) return plan;
   const [unknown] = unused;
   if (unknown !== undefined) return new CorrectionRejection({ kind: 'UNKNOWN_COPY', name: unknown });
@@ -46,14 +49,45 @@ export function planCorrection(
   return reason === undefined ? plan : new CorrectionRejection(reason);
 }
 
+/** Plans an edit of variables that refers to no incident. */
+export function planEdit(
+  processing: Processing,
+  given: readonly GivenVariable[],
+  { refreshesCopies, maskedVariables, isForced }: Correction,
+): ChangePlan | Rejection {
+  const refreshes = refreshesCopies ? 'ALL' : 'NONE';
+  const plan = planKeepingLists(processing, { given, steps: [], refreshes, maskedVariables }, isForced);
+  if (plan instanceof Rejection || isForced) return plan;
+  const reason = findOtherCase(plan) ?? findUnfollowedCopies(plan);
+  return reason === undefined ? plan : new CorrectionRejection(reason);
+}
+
+/**
+ * Plans a change under the rule for loops. A forced violation is planned again without any adjustment, because nobody knows which
+ * item belongs to which row afterwards.
+ */
+function planKeepingLists(
+  processing: Processing,
+  request: ChangeRequest,
+  isForced: boolean,
+): ChangePlan | Rejection {
+  const plan = ChangePlan.of(processing, request);
+  const fault = plan instanceof Rejection ? undefined : findLoopFault(plan);
+  if (fault === undefined) return plan;
+  if (!isForced) return new CorrectionRejection(fault);
+  processing.expressionBudget.renew();
+  return ChangePlan.of(processing, { ...request, forcedFault: fault });
+}
+
 /** Runs the checks that the sender can override with `force`. */
 function findMistake(plan: ChangePlan, { scopeId, refresh }: Correction): CorrectionReason | undefined {
   return (
     findStrayVariable(plan, scopeId !== '') ??
-    findLoopFault(plan) ??
+    findOtherCase(plan) ??
     findOverwrittenMask(plan) ??
     findOutdatedCopies(plan, plan.request.given.length + refresh.length === 0) ??
-    findDroppedField(plan)
+    findDroppedField(plan) ??
+    findUnfollowedCopies(plan)
   );
 }
 

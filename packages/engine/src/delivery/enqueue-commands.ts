@@ -22,7 +22,6 @@ export interface EnqueuedCommands {
 export function enqueueCommands(processing: Processing): EnqueuedCommands | undefined {
   const { state, environment, batch, postCommitTasks } = processing;
   if (!postCommitTasks.some(isCommand) || batch.records.length === 0) return undefined;
-  if (!state.featureLevel.has('EXACTLY_ONCE_DELIVERY')) return undefined;
   const commands = postCommitTasks.filter(isCommand).map(({ command }) => command);
   const sent = { ...EMPTY_ATTACHMENT, sent: entriesOf(state, commands, environment.systemTimeMs?.() ?? 0) };
   const attachment = ATTACHMENT_CODEC.encode(sent);

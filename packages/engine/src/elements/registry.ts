@@ -36,17 +36,12 @@ import { userTask } from './user-task.js';
 function processorOf(element: ExecutableElement): ElementProcessor {
   switch (element.elementType) {
     case 'PROCESS':
-      return process;
     case 'SUB_PROCESS':
-      return subProcess;
     case 'EVENT_SUB_PROCESS':
-      return eventSubProcess;
     case 'MULTI_INSTANCE_BODY':
-      return multiInstanceBody;
     case 'AD_HOC_SUB_PROCESS':
-      return adHocSubProcess;
     case 'AD_HOC_SUB_PROCESS_INNER_INSTANCE':
-      return adHocInnerInstance;
+      return containerProcessorOf(element);
     case 'CALL_ACTIVITY':
       return callActivity;
     case 'START_EVENT':

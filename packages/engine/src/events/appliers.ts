@@ -114,7 +114,7 @@ import {
 } from './message-subscription.js';
 import { messageExpired, messagePublished } from './message.js';
 import { triggered, triggering } from './process-event.js';
-import { elementRestored } from './process-instance-restart.js';
+import { elementRestored, lockRestored } from './process-instance-restart.js';
 import { processInstanceCreated } from './process-instance-creation.js';
 import {
   executionListenerReset,
@@ -429,6 +429,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     RESTARTED: [noChange],
     ELEMENT_RESTORED: [elementRestored],
     CHECKED: [noChange],
+    LOCK_RESTORED: [lockRestored],
   },
   USER_TASK_ACTOR: {
     CHANGE_REQUESTED: [changeRequested],

@@ -5,7 +5,7 @@ import type { Applier } from './applier.js';
 type LifecycleApplier = Applier<'BATCH_OPERATION_LIFECYCLE_MANAGEMENT'>;
 
 export const batchOperationCreated: Applier<'BATCH_OPERATION_CREATION'> = (state, key, value) => {
-  const { partitionCount } = state.scaling.status;
+  const { partitionCount } = state.scaling.value;
   state.batchOperations.table.put(key, batchOperation.create({ value, partitionCount }));
 };
 

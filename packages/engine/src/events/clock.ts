@@ -2,10 +2,10 @@
 import type { Applier } from './applier.js';
 
 export const clockPinned: Applier<'CLOCK'> = (state, key, { time }) => {
-  state.clock.set({ key, isPinned: true, valueMs: time });
+  state.clock.put({ key, isPinned: true, valueMs: time });
 };
 
 /** Applies OFFSET_SET, and also RESETTED, whose offset is zero. */
 export const clockOffsetSet: Applier<'CLOCK'> = (state, key, { offset }) => {
-  state.clock.set({ key, isPinned: false, valueMs: offset });
+  state.clock.put({ key, isPinned: false, valueMs: offset });
 };

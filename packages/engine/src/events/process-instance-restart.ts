@@ -9,3 +9,15 @@ export const elementRestored: Applier<'PROCESS_INSTANCE_RESTART'> = (state, key,
   state.elementInstances.put(key, { ...instance, startedListeners, interruptingElementId, eventScope });
   if (completions.length > 0) state.taskCompletions.put(key, { completions });
 };
+
+export const lockRestored: Applier<'PROCESS_INSTANCE_RESTART'> = (
+  state,
+  key,
+  { bpmnProcessId, correlationKey },
+) => {
+  state.messageStartEventSubscriptions.locks.put(key, {
+    processInstanceKey: key,
+    bpmnProcessId,
+    correlationKey,
+  });
+};

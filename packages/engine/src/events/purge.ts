@@ -15,6 +15,7 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'feature-level',
   'lowest-key',
   'inbox',
+  'awaited-requests',
   'outbox-entries',
   'outbox-queues',
   'pending-distributions',

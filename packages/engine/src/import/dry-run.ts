@@ -19,6 +19,7 @@ import {
   type MessageEntry,
   type ResourceEntry,
   type ValueOf,
+  PLAIN_ENVELOPE,
 } from '@grevy/protocol';
 import { Chains } from '../chains/chains.js';
 import { importHierarchy } from '../commands/import/instance.js';
@@ -28,7 +29,7 @@ import { Batch, fitsIntoBatch } from '../kernel/batch.js';
 import type { EngineEnvironment } from '../kernel/environment.js';
 import { NO_JOB_STREAMS } from '../kernel/job-streams.js';
 import { LoopCaches } from '../kernel/loop-caches.js';
-import { DEFAULT_AUTHORIZED_TENANTS, Processing } from '../kernel/processing.js';
+import { Processing } from '../kernel/processing.js';
 import { DEFAULT_LIMITS } from '../limits.js';
 import { EngineState } from '../state/engine-state.js';
 import { Findings } from './findings.js';
@@ -164,20 +165,14 @@ function environmentOf(target: DryRunTarget, partitionId: number, maxBatchBytes:
 
 /** A placeholder for the current command in every step. No rule reads it. */
 const COMMAND: AnyRecord = {
+  ...PLAIN_ENVELOPE,
   position: 0,
-  sourceRecordPosition: -1,
   key: NO_KEY,
   timestamp: 0,
   recordType: 'COMMAND',
   valueType: 'IMPORT',
   intent: 'INSTANCE',
-  rejectionType: 'NULL_VAL',
-  rejectionReason: '',
   brokerVersion: '0.0.0',
   partitionId: IMPORT_PARTITION_ID,
-  authorizedTenants: DEFAULT_AUTHORIZED_TENANTS,
-  recordVersion: 1,
   value: importValue.create({}),
-  processedInBatch: false,
-  operationReference: undefined,
 };

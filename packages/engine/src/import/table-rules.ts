@@ -95,6 +95,7 @@ export const IMPORT_RULES = {
   'history-deletions': 'untouched',
   'import-status': 'untouched',
   inbox: 'untouched',
+  'awaited-requests': 'untouched',
   'initial-entries': 'untouched',
   'lowest-key': 'untouched',
   'compaction-point': 'untouched',

@@ -1,11 +1,11 @@
 /** A banned process instance can only be terminated. The engine drops its other commands (spec 10 §1.5.4, ADR 271). */
 import {
-  DEFAULT_TENANT_ID,
   NO_KEY,
   owningInstanceOf,
   type AnyRecord,
   type Key,
   type RecordOf,
+  PLAIN_ENVELOPE,
 } from '@grevy/protocol';
 import { handlerOf } from '../commands/handlers.js';
 import { latestEventVersion } from '../events/apply-event.js';
@@ -38,9 +38,6 @@ function passesBan(state: EngineState, { valueType, intent, value }: AnyRecord):
   switch (valueType) {
     case 'PROCESS_INSTANCE':
       if (intent === 'CONTINUE_TERMINATING_ELEMENT') return !state.hasLostDefinition(value);
-      // The instance's definition has been deleted. A follower older than 1.1 could not replay the termination without the
-      // definition, so it is allowed only once all brokers are upgraded.
-      if (state.hasLostDefinition(value) && !state.featureLevel.has('GREVY_1_1')) return false;
       return intent === 'TERMINATE_ELEMENT' && value.bpmnElementType === 'PROCESS';
     case 'PROCESS_INSTANCE_BATCH':
       return value.isForced || value.skipsStuckListeners;
@@ -70,21 +67,16 @@ export function bannedFromOutside(
   timestamp: number,
 ): RecordOf<'ERROR'> {
   return {
+    ...PLAIN_ENVELOPE,
     position,
-    sourceRecordPosition: -1,
     key: processInstanceKey,
     timestamp,
     recordType: 'EVENT',
     valueType: 'ERROR',
     intent: 'CREATED',
-    rejectionType: 'NULL_VAL',
-    rejectionReason: '',
     brokerVersion,
     partitionId,
-    authorizedTenants: [DEFAULT_TENANT_ID],
     recordVersion: latestEventVersion('ERROR', 'CREATED'),
-    processedInBatch: false,
-    operationReference: undefined,
     value: {
       exceptionMessage: 'Instance was banned from outside.',
       stacktrace: '',

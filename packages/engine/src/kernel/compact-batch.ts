@@ -15,7 +15,6 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 import { COMPACT_BATCH_RESERVE_BYTES, MAX_COMPACT_BATCH_EXPANSION } from '../limits.js';
-import type { EngineState } from '../state/engine-state.js';
 import type { BatchBudget } from './batch.js';
 import { Processing } from './processing.js';
 
@@ -32,8 +31,8 @@ export class CompactBudget implements BatchBudget {
   /** The size of the batch's records after decoding, which determines how much memory its readers need. */
   usedBytes = 0;
 
-  constructor(state: EngineState, maxBatchBytes: number) {
-    this.#writer.reset(state.featureLevel.has('ENGINE_OF_8_10'));
+  constructor(maxBatchBytes: number) {
+    this.#writer.reset(true);
     this.#maxStoredBytes = maxBatchBytes + COMPACT_BATCH_RESERVE_BYTES;
     this.#maxDecodedBytes = this.#maxStoredBytes * MAX_COMPACT_BATCH_EXPANSION;
   }

@@ -31,7 +31,7 @@ import { BatchSizeExceededError } from './errors.js';
 import { EXPRESSION_STEPS_PER_MS } from './expression-budget.js';
 import { checkFeatureLevel } from './feature-level-check.js';
 import { LoopCaches } from './loop-caches.js';
-import { Processing, type AwaitedResult } from './processing.js';
+import { Processing, type AwaitedResult, waitsOf } from './processing.js';
 import type { EngineResponse, PostCommitTask, RequestId } from './responses.js';
 import { handleUnexpectedError, rejectLastResort, rejectWithEmptiedValue } from './unexpected-errors.js';
 
@@ -45,6 +45,9 @@ export interface BatchResult {
   readonly attachment: Uint8Array | undefined;
   readonly responses: readonly EngineResponse[];
   readonly postCommitTasks: readonly PostCommitTask[];
+  /** The requests that the batch has left waiting, and those whose wait it has ended, by the key of what they wait for. */
+  readonly newWaits?: ReadonlyMap<Key, AwaitedResult> | undefined;
+  readonly endedWaits?: ReadonlyMap<Key, AwaitedResult> | undefined;
   /** How often the batch was rolled back and begun anew because it grew too large. */
   readonly repetitions: number;
   /**
@@ -81,7 +84,7 @@ export class Engine {
     checkedLimits(environment.limits);
     this.chains = new Chains(environment);
     // Apply the configured lower bound for keys immediately. The event LOWEST_KEY RAISED stores the same bound, but that event
-    // has to wait until all brokers of the cluster have been heard from.
+    // is written only after the commands that already wait on the log.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
   }
 
@@ -153,6 +156,12 @@ export class Engine {
     this.state.commit();
   }
 
+  /** Goes on with a wait that an earlier leader has begun, beside any others for the same key. */
+  resumeWait(key: Key, awaited: AwaitedResult): void {
+    const others = this.#awaitedResults.get(key);
+    this.#awaitedResults.set(key, { ...awaited, earlierWaits: others && waitsOf(others) });
+  }
+
   /**
    * Bans a process instance at an operator's request, so that its commands are dropped (spec 15 §11).
    * @param responses receives the response for a client that waits for the result of the instance
@@ -178,7 +187,7 @@ export class Engine {
   ): Processing {
     this.state.mark();
     const { maxBatchBytes } = this.environment.limits;
-    const budget = isCompact ? new CompactBudget(this.state, maxBatchBytes) : undefined;
+    const budget = isCompact ? new CompactBudget(maxBatchBytes) : undefined;
     const batch = new Batch(firstPosition, command.position, now, commandLimit, maxBatchBytes, budget);
     return new (isCompact ? CompactProcessing : Processing)(
       this.state,
@@ -224,12 +233,19 @@ export class Engine {
     const enqueued = enqueueCommands(processing);
     this.state.commit();
     processing.newAwaitedResults?.forEach((awaited, key) => this.#awaitedResults.set(key, awaited));
-    for (const key of processing.answeredResults) this.#awaitedResults.delete(key);
+    let endedWaits: Map<Key, AwaitedResult> | undefined;
+    for (const key of processing.answeredResults) {
+      const awaited = this.#awaitedResults.get(key);
+      if (awaited !== undefined) (endedWaits ??= new Map()).set(key, awaited);
+      this.#awaitedResults.delete(key);
+    }
     return {
       records: processing.batch.records,
       attachment: enqueued?.attachment,
       responses: processing.responses,
       postCommitTasks: (enqueued ?? processing).postCommitTasks,
+      newWaits: processing.newAwaitedResults,
+      endedWaits,
       repetitions,
       exceptions,
       chain: processing.chain,
@@ -333,7 +349,7 @@ function rejectIfWithoutRecord(processing: Processing): void {
 
 /** Whether this is a follow-up command that was still waiting on the log when its process instance was purged. */
 function isLeftFromBeforePurge({ purges }: EngineState, { sourceRecordPosition }: AnyRecord): boolean {
-  return sourceRecordPosition >= 0 && sourceRecordPosition < purges.status.commandPosition;
+  return sourceRecordPosition >= 0 && sourceRecordPosition < purges.value.commandPosition;
 }
 
 /**

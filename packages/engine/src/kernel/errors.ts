@@ -1,5 +1,4 @@
 /** Errors that end a batch or a replay. `Engine.process` turns the errors of a batch into records (spec 10 §1.5). */
-import { upgradeNotFinishedMessage } from '@grevy/protocol';
 
 /** The records of one batch do not fit the maximum batch size (spec 10 §1.2.2). */
 export class BatchSizeExceededError extends Error {
@@ -16,13 +15,4 @@ export class BatchSizeExceededError extends Error {
 /** Thrown if a replayed event has a version or kind that this engine does not know. Replay must then fail (spec 03 §11). */
 export class UnknownEventError extends Error {
   override readonly name = 'UnknownEventError';
-}
-
-/** Thrown if a command needs a higher feature level than the cluster has. The command is rolled back and rejected (ADR 107). */
-export class UpgradeNotFinishedError extends Error {
-  override readonly name = 'UpgradeNotFinishedError';
-
-  constructor(what: string) {
-    super(upgradeNotFinishedMessage(what));
-  }
 }

@@ -7,6 +7,7 @@ export interface OpenJobStream {
   readonly fetchVariables: readonly string[];
   readonly withLease?: boolean | undefined;
   readonly fetchesBusinessIds?: boolean | undefined;
+  readonly gatewayId?: number | undefined;
 }
 
 export interface JobStreamRegistry {

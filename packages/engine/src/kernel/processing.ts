@@ -46,8 +46,8 @@ export const DEFAULT_AUTHORIZED_TENANTS: readonly string[] = [DEFAULT_TENANT_ID]
 
 /**
  * A client request whose response comes from a later batch. The client waits for a process instance's result (spec 10 §3.2), a
- * message correlation, the listeners of a user task, or the end of a repair or a purge. The entry is deliberately not persisted,
- * so a restart loses it.
+ * message correlation, the listeners of a user task, or the end of a repair or a purge. A single server loses the entry in a
+ * restart, and a cluster keeps it in state/awaited-requests.ts.
  */
 export interface AwaitedResult {
   readonly requestId: RequestId;

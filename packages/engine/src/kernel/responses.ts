@@ -27,6 +27,8 @@ export interface JobPush {
   readonly key: Key;
   readonly job: ValueOf<'JOB'>;
   readonly streamId: number;
+  /** See `JobStreamSpec.gatewayId`. */
+  readonly gatewayId?: number | undefined;
 }
 
 export type PostCommitTask =

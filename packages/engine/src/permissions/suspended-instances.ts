@@ -10,6 +10,7 @@ import {
   owningInstanceOf,
   type RecordOf,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../kernel/processing.js';
 import type { EngineState } from '../state/engine-state.js';
 import { type ElementReference, isSuspended } from '../state/suspended-elements.js';
@@ -27,10 +28,13 @@ export function rejectIfSuspended(processing: Processing): boolean {
   if (suspended === undefined) return false;
   processing.rejectAndRespond(
     'INVALID_STATE',
-    `Expected process instance with key '${keyToText(suspended.processInstanceKey)}' to be active, but it is suspended. ` +
-      (state.suspensions.repairs.has(suspended.processInstanceKey)
+    errorMessageOf(
+      'INSTANCE_SUSPENDED',
+      keyToText(suspended.processInstanceKey),
+      state.suspensions.repairs.has(suspended.processInstanceKey)
         ? 'Try again when its migration or modification has finished'
-        : 'Resume it first'),
+        : 'Resume it first',
+    ),
   );
   if (command.valueType === 'JOB' && JOB_RESULTS.includes(command.intent)) yieldJob(processing, command);
   return true;

@@ -17,6 +17,7 @@ import {
   valueTypeDescription,
 } from '@grevy/protocol';
 import { isDefault } from '@grevy/protocol/schema';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import type { ProcessDefinition } from '../state/process-definition.js';
@@ -67,7 +68,7 @@ export function startRejection(
   const { state } = processing;
   const { bpmnProcessId, tenantId, version } = definition;
   if (state.latestProcess(bpmnProcessId, tenantId)?.value.version !== version)
-    return refuse(`start version ${version} of '${bpmnProcessId}', because it is not the latest version`);
+    return new Rejection('FORBIDDEN', errorMessageOf('VERSION_REPLACED', String(version), bpmnProcessId));
   return submissionRejection(processing, formOfStart(state, definition), NO_KEY, variables);
 }
 

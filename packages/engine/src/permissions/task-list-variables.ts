@@ -17,6 +17,7 @@ import {
   type ValueOf,
   documentEntries,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../kernel/processing.js';
 import { Rejection } from '../kernel/rejection.js';
 import type { EngineState } from '../state/engine-state.js';
@@ -96,7 +97,7 @@ export function submissionRejection(
     });
   return violations.length === 0
     ? undefined
-    : new Rejection('INVALID_ARGUMENT', formatViolations(violations));
+    : new Rejection('INVALID_ARGUMENT', errorMessageOf('FORM_MISMATCH', formatViolations(violations)));
 }
 
 /**

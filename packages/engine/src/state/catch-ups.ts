@@ -50,8 +50,7 @@ export class CatchUps {
   }
 
   earliestOf(rootKey: Key): MissedEvent | undefined {
-    const key = this.#order.firstWith(rootKey);
-    return key === undefined ? undefined : this.missedEvents.get(key);
+    return this.missedEvents.find(this.#order.firstWith(rootKey));
   }
 
   update(rootKey: Key, changes: Partial<CatchUp>): void {

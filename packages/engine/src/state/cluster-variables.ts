@@ -1,10 +1,10 @@
 /** The cluster variables (spec 30 §10). Every partition has all of them. */
-import { isKey, VALUE_TYPES, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import { isKey, VALUE_TYPES, type JsonText, type Key, type ValueOf, NO_KEY } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { tenantScoped } from './process-definition.js';
 import { GroupIndex } from './table/group-index.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
@@ -15,8 +15,6 @@ export const GLOBAL = '';
 
 const lastChange = object((field) => ({ key: field.key() }));
 
-const ONLY_ROW = 'partition';
-
 export class ClusterVariables {
   readonly #byName = new GroupIndex<ClusterVariable, string>(({ tenantId, name }) =>
     tenantScoped(tenantId, name),
@@ -24,7 +22,7 @@ export class ClusterVariables {
   readonly #byTenant = new GroupIndex<ClusterVariable, string>(({ tenantId }) => tenantScoped(tenantId, ''));
   /** The variables, by the key of the event that set their value. */
   readonly table: Table<ClusterVariable>;
-  readonly #lastChange: StringTable<Infer<typeof lastChange>>;
+  readonly #lastChange: SingleRow<Infer<typeof lastChange>>;
 
   constructor(tables: TableSet) {
     this.table = tables.table(
@@ -35,7 +33,9 @@ export class ClusterVariables {
       ),
       [this.#byName, this.#byTenant],
     );
-    this.#lastChange = tables.stringTable('cluster-variables-last-change', entityCodec(lastChange));
+    this.#lastChange = tables.singleRow('cluster-variables-last-change', entityCodec(lastChange), {
+      key: NO_KEY,
+    });
   }
 
   get(tenantId: string, name: string): JsonText | undefined {
@@ -62,7 +62,7 @@ export class ClusterVariables {
    * it enough to compare with the key of the last change.
    */
   hasApplied(changeKey: Key): boolean {
-    return changeKey <= (this.#lastChange.get(ONLY_ROW)?.key ?? 0);
+    return changeKey <= this.#lastChange.value.key;
   }
 
   put(changeKey: Key, variable: ClusterVariable): void {
@@ -75,6 +75,6 @@ export class ClusterVariables {
     if (key !== undefined) this.table.delete(key);
     // Never lower the stored key of the last change. This change may be an older one, because a newly added partition can receive
     // its initial copy of a variable after a newer change.
-    if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
+    if (!this.hasApplied(changeKey)) this.#lastChange.put({ key: changeKey });
   }
 }

@@ -4,10 +4,8 @@
  */
 import { VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { entityCodec } from './entity-codec.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
-
-const ONLY_ROW = 'partition';
 
 export class CompactionPoint {
   /**
@@ -15,18 +13,22 @@ export class CompactionPoint {
    * `position`, it is always in memory, so reading it cannot fail.
    */
   recentPosition = 0;
-  readonly #table: StringTable<ValueOf<'COMPACTION_POINT'>>;
+  readonly #table: SingleRow<ValueOf<'COMPACTION_POINT'>>;
 
   constructor(tables: TableSet) {
-    this.#table = tables.stringTable('compaction-point', entityCodec(VALUE_TYPES.COMPACTION_POINT.value));
+    this.#table = tables.singleRow(
+      'compaction-point',
+      entityCodec(VALUE_TYPES.COMPACTION_POINT.value),
+      VALUE_TYPES.COMPACTION_POINT.value.create({ position: 0 }),
+    );
   }
 
   get position(): number {
-    return this.#table.get(ONLY_ROW)?.position ?? 0;
+    return this.#table.value.position;
   }
 
   mark(value: ValueOf<'COMPACTION_POINT'>): void {
-    this.#table.put(ONLY_ROW, value);
+    this.#table.put(value);
     this.recentPosition = value.position;
   }
 }

@@ -38,7 +38,7 @@ export class DecisionModels {
 
   #read(key: Key): DmnModel | undefined {
     const resource = this.resourceOf(key);
-    const result = resource && readDmn(resource);
+    const result = resource && readDmn(resource, { isStored: true });
     return result?.ok === true ? result.model : undefined;
   }
 }

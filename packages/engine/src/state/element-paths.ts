@@ -32,7 +32,7 @@ export function withElementPaths<V extends ValueType>(
   value: ValueOf<V>,
 ): ValueOf<V> {
   const isLocated = intent === 'ELEMENT_ACTIVATING' || intent === 'ELEMENT_MIGRATED';
-  if ((!isLocated && valueType !== 'INCIDENT') || !state.featureLevel.has('HARDENING')) return value;
+  if (!isLocated && valueType !== 'INCIDENT') return value;
   // TypeScript does not narrow the value by its value type.
   if (isLocated) {
     const element = value as ProcessInstanceValue;

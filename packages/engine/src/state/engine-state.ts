@@ -7,16 +7,17 @@
  * 2. The state is a fold over the log's events and attachments. Only the key counter also counts follow-up commands.
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { isKey, makeKey, NO_KEY, VALUE_TYPES, type Key, type ValueOf } from '@grevy/protocol';
+import { isKey, makeKey, NO_KEY, VALUE_TYPES, type Key, type ValueOf, SYSTEM_CLOCK } from '@grevy/protocol';
 import { InvariantError } from '../failure.js';
 import { ActivatableJobs } from './activatable-jobs.js';
 import { bannedInstance } from './banned-instance.js';
+import { AwaitedRequests } from './awaited-requests.js';
 import { BatchOperations } from './batch-operations.js';
 import { BusinessIdClaims } from './business-id-claims.js';
 import { BusinessIds } from './business-ids.js';
 import { CatchUps } from './catch-ups.js';
 import { ClusterVariables } from './cluster-variables.js';
-import { Clock } from './clock.js';
+import { clockSetting } from './clock.js';
 import { CompensationSubscriptions } from './compensation-subscriptions.js';
 import { ConditionalSubscriptions } from './conditional-subscriptions.js';
 import { DecisionModels } from './decision-models.js';
@@ -60,10 +61,10 @@ import {
 import { ProcessMessageSubscriptions } from './process-message-subscriptions.js';
 import { elementOfRecord, placeholderModel, ProcessModels } from './process-models.js';
 import { ProcessStartTriggers } from './process-start-triggers.js';
-import { Purges } from './purges.js';
+import { purgeStatus } from './purges.js';
 import { resource } from './resource.js';
 import { runtimeInstructions } from './runtime-instructions.js';
-import { Scaling } from './scaling.js';
+import { scalingStatus } from './scaling.js';
 import { People } from './people.js';
 import { SignOuts } from './sign-outs.js';
 import { WebhookClaims } from './webhook-claims.js';
@@ -93,9 +94,21 @@ export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes' | 'on
 
 export interface EngineStateOptions extends StateSettings, Omit<TableSetOptions, 'partitionBase'> {}
 
-export class EngineState {
+/** The keys and the set of tables. They are in a base class, so that they exist before the fields of `EngineState` add the tables. */
+class EmptyState {
   readonly keys: KeyGenerator;
   readonly tables: TableSet;
+
+  constructor(
+    readonly partitionId: number,
+    protected readonly options: EngineStateOptions = {},
+  ) {
+    this.keys = new KeyGenerator(partitionId);
+    this.tables = new TableSet({ ...options, partitionBase: makeKey(partitionId, 0) });
+  }
+}
+
+export class EngineState extends EmptyState {
   readonly #childrenByScope = new GroupIndex<ElementInstance, number>(({ value }) =>
     keyOrNone(value.flowScopeKey),
   );
@@ -126,166 +139,104 @@ export class EngineState {
     backingOff ? [value.recurringTime] : undefined,
   );
 
-  readonly elementInstances;
-  readonly variables;
-  readonly clusterVariables: ClusterVariables;
-  readonly inputCollections;
-  readonly jobs;
-  readonly jobPolicies: JobPolicies;
-  readonly userTasks: UserTasks;
-  readonly taskCompletions;
-  readonly globalListeners: GlobalListeners;
-  readonly identities: Identities;
-  readonly initialEntries: InitialEntries;
-  readonly groupNames: GroupNames;
-  readonly lowestKey: LowestKey;
-  readonly compactionPoint: CompactionPoint;
-  readonly incidents;
-  readonly processDefinitions;
-  readonly processVersions;
-  readonly decisions;
-  readonly decisionVersions;
-  readonly decisionRequirements;
-  readonly decisionRequirementsVersions;
-  readonly forms;
-  readonly formVersions;
-  readonly resources;
-  readonly resourceVersions;
-  readonly taggedVersions: TaggedVersions;
-  readonly bannedInstances;
-  readonly suspensions: Suspensions;
-  readonly drainingDefinitions: DrainingDefinitions;
-  readonly businessIds: BusinessIds;
-  readonly idempotencyKeys: IdempotencyKeys;
-  readonly runtimeInstructions;
-  readonly messages: Messages;
-  readonly messageSubscriptions: MessageSubscriptions;
-  readonly processMessageSubscriptions: ProcessMessageSubscriptions;
-  readonly messageStartEventSubscriptions: MessageStartEventSubscriptions;
-  readonly timers: Timers;
-  readonly pausedSchedules: PausedSchedules;
-  readonly signalSubscriptions: SignalSubscriptions;
-  readonly compensationSubscriptions: CompensationSubscriptions;
-  readonly conditionalSubscriptions: ConditionalSubscriptions;
-  readonly processStartTriggers: ProcessStartTriggers;
-  readonly pendingDistributions;
-  readonly deletedResources;
-  readonly batchOperations: BatchOperations;
-  readonly historyDeletions: HistoryDeletions;
+  readonly elementInstances = this.tables.table('element-instances', entityCodec(elementInstance), [
+    new IndexesOfPart<ElementInstance>(
+      ({ value }) => value,
+      [this.#childrenByScope, this.#processInstancesByDefinition],
+    ),
+  ]);
+  readonly variables = this.tables.table('variables', entityCodec(variable, valueLengthOf), [
+    this.#variablesByName,
+  ]);
+  readonly jobs = this.tables.table('jobs', entityCodec(job), [
+    this.activatableJobs.plain,
+    this.jobDeadlines,
+    this.jobBackoffs,
+    this.activatableJobs.ranked,
+    this.#suspendedJobs,
+  ]);
+  readonly incidents = this.tables.table('incidents', entityCodec(incident), [
+    this.#incidentsByElement,
+    this.#incidentsByJob,
+  ]);
+  readonly processDefinitions = this.tables.table('process-definitions', entityCodec(processDefinition));
+  readonly processVersions = this.tables.stringTable('process-versions', entityCodec(processVersions));
+  readonly decisions = this.tables.table('decisions', entityCodec(decision), [this.#decisionsByRequirements]);
+  readonly decisionVersions = this.tables.stringTable('decision-versions', entityCodec(deployedVersions));
+  readonly decisionRequirements = this.tables.table(
+    'decision-requirements',
+    entityCodec(decisionRequirements),
+  );
+  readonly decisionRequirementsVersions = this.tables.stringTable(
+    'decision-requirements-versions',
+    entityCodec(deployedVersions),
+  );
+  readonly forms = this.tables.table('forms', entityCodec(form));
+  readonly formVersions = this.tables.stringTable('form-versions', entityCodec(numberedVersions));
+  readonly deletedResources = this.tables.table('deleted-resources', entityCodec(deletedResource));
+  readonly pendingDistributions = this.tables.table(
+    'pending-distributions',
+    entityCodec(pendingDistribution),
+  );
+  readonly bannedInstances = this.tables.table('banned-instances', entityCodec(bannedInstance));
+  readonly runtimeInstructions = this.tables.table('runtime-instructions', entityCodec(runtimeInstructions));
+  readonly messages = new Messages(this.tables);
+  readonly messageSubscriptions = new MessageSubscriptions(this.tables, this.partitionId);
+  readonly processMessageSubscriptions = new ProcessMessageSubscriptions(this.tables);
+  readonly messageStartEventSubscriptions = new MessageStartEventSubscriptions(this.tables);
+  readonly timers = new Timers(this.tables);
+  readonly pausedSchedules = new PausedSchedules(this.tables);
+  readonly suspensions = new Suspensions(this.tables);
+  readonly drainingDefinitions = new DrainingDefinitions(this.tables, this.partitionId);
+  readonly signalSubscriptions = new SignalSubscriptions(this.tables);
+  readonly processStartTriggers = new ProcessStartTriggers(this.tables);
+  readonly batchOperations = new BatchOperations(this.tables, this.partitionId);
+  readonly historyDeletions = new HistoryDeletions(this.tables, this.partitionId);
   /** The correlations whose outcome is not known yet, by the key of their message. */
-  readonly messageCorrelations;
-  readonly messageQueues: MessageQueues;
-  readonly catchUps: CatchUps;
-  readonly businessIdClaims: BusinessIdClaims;
-  readonly clock: Clock;
-  readonly purges: Purges;
-  readonly imports: Imports;
-  readonly people: People;
-  readonly signOuts: SignOuts;
-  readonly webhookClaims: WebhookClaims;
-  readonly scaling: Scaling;
-  readonly featureLevel: FeatureLevel;
-  readonly outbox: Outbox;
-  readonly inbox: Inbox;
-  readonly processModels: ProcessModels;
-  readonly decisionModels: DecisionModels;
-
-  constructor(
-    readonly partitionId: number,
-    options: EngineStateOptions = {},
-  ) {
-    this.keys = new KeyGenerator(partitionId);
-    this.tables = new TableSet({ ...options, partitionBase: makeKey(partitionId, 0) });
-    const { tables } = this;
-    this.elementInstances = tables.table('element-instances', entityCodec(elementInstance), [
-      new IndexesOfPart<ElementInstance>(
-        ({ value }) => value,
-        [this.#childrenByScope, this.#processInstancesByDefinition],
-      ),
-    ]);
-    this.variables = tables.table('variables', entityCodec(variable, valueLengthOf), [this.#variablesByName]);
-    this.jobs = tables.table('jobs', entityCodec(job), [
-      this.activatableJobs.plain,
-      this.jobDeadlines,
-      this.jobBackoffs,
-      this.activatableJobs.ranked,
-      this.#suspendedJobs,
-    ]);
-    this.incidents = tables.table('incidents', entityCodec(incident), [
-      this.#incidentsByElement,
-      this.#incidentsByJob,
-    ]);
-    this.processDefinitions = tables.table('process-definitions', entityCodec(processDefinition));
-    this.processVersions = tables.stringTable('process-versions', entityCodec(processVersions));
-    this.decisions = tables.table('decisions', entityCodec(decision), [this.#decisionsByRequirements]);
-    this.decisionVersions = tables.stringTable('decision-versions', entityCodec(deployedVersions));
-    this.decisionRequirements = tables.table('decision-requirements', entityCodec(decisionRequirements));
-    this.decisionRequirementsVersions = tables.stringTable(
-      'decision-requirements-versions',
-      entityCodec(deployedVersions),
-    );
-    this.forms = tables.table('forms', entityCodec(form));
-    this.formVersions = tables.stringTable('form-versions', entityCodec(numberedVersions));
-    this.deletedResources = tables.table('deleted-resources', entityCodec(deletedResource));
-    this.pendingDistributions = tables.table('pending-distributions', entityCodec(pendingDistribution));
-    this.bannedInstances = tables.table('banned-instances', entityCodec(bannedInstance));
-    this.runtimeInstructions = tables.table('runtime-instructions', entityCodec(runtimeInstructions));
-    this.messages = new Messages(tables);
-    this.messageSubscriptions = new MessageSubscriptions(tables, partitionId);
-    this.processMessageSubscriptions = new ProcessMessageSubscriptions(tables);
-    this.messageStartEventSubscriptions = new MessageStartEventSubscriptions(tables);
-    this.timers = new Timers(tables);
-    this.pausedSchedules = new PausedSchedules(tables);
-    this.suspensions = new Suspensions(tables);
-    this.drainingDefinitions = new DrainingDefinitions(tables, partitionId);
-    this.signalSubscriptions = new SignalSubscriptions(tables);
-    this.processStartTriggers = new ProcessStartTriggers(tables);
-    this.batchOperations = new BatchOperations(tables, partitionId);
-    this.historyDeletions = new HistoryDeletions(tables, partitionId);
-    this.messageCorrelations = tables.table(
-      'message-correlations',
-      entityCodec(VALUE_TYPES.MESSAGE_CORRELATION.value),
-    );
-    this.messageQueues = new MessageQueues(tables);
-    this.catchUps = new CatchUps(tables);
-    this.businessIdClaims = new BusinessIdClaims(tables);
-    this.clock = new Clock(tables);
-    this.people = new People(tables);
-    this.signOuts = new SignOuts(tables);
-    this.webhookClaims = new WebhookClaims(tables);
-    this.featureLevel = new FeatureLevel(tables);
-    this.outbox = new Outbox(tables);
-    this.inbox = new Inbox(tables);
-    this.compensationSubscriptions = new CompensationSubscriptions(tables);
-    this.businessIds = new BusinessIds(tables);
-    this.idempotencyKeys = new IdempotencyKeys(tables);
-    this.resources = tables.table('resources', entityCodec(resource));
-    this.resourceVersions = tables.stringTable('resource-versions', entityCodec(numberedVersions));
-    this.taggedVersions = new TaggedVersions(tables);
-    this.clusterVariables = new ClusterVariables(tables);
-    this.inputCollections = tables.table(
-      'input-collections',
-      entityCodec(inputCollection, bytesOfInputCollection),
-    );
-    this.conditionalSubscriptions = new ConditionalSubscriptions(tables);
-    this.userTasks = new UserTasks(tables);
-    this.globalListeners = new GlobalListeners(tables);
-    this.identities = new Identities(tables);
-    this.initialEntries = new InitialEntries(tables);
-    this.groupNames = new GroupNames(tables);
-    this.lowestKey = new LowestKey(tables);
-    this.compactionPoint = new CompactionPoint(tables);
-    this.purges = new Purges(tables);
-    this.imports = new Imports(tables);
-    this.scaling = new Scaling(tables);
-    this.jobPolicies = new JobPolicies(tables);
-    this.taskCompletions = tables.table('task-completions', entityCodec(taskCompletions));
-    this.processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
-    this.decisionModels = new DecisionModels(
-      (key) => this.decisionRequirements.get(key)?.value.resource,
-      options.cachedDecisionModels,
-    );
-  }
+  readonly messageCorrelations = this.tables.table(
+    'message-correlations',
+    entityCodec(VALUE_TYPES.MESSAGE_CORRELATION.value),
+  );
+  readonly messageQueues = new MessageQueues(this.tables);
+  readonly catchUps = new CatchUps(this.tables);
+  readonly businessIdClaims = new BusinessIdClaims(this.tables);
+  readonly clock = this.tables.singleRow('clock', entityCodec(clockSetting), SYSTEM_CLOCK);
+  readonly people = new People(this.tables);
+  readonly signOuts = new SignOuts(this.tables);
+  readonly webhookClaims = new WebhookClaims(this.tables);
+  readonly featureLevel = new FeatureLevel(this.tables);
+  readonly outbox = new Outbox(this.tables);
+  readonly inbox = new Inbox(this.tables);
+  readonly awaitedRequests = new AwaitedRequests(this.tables);
+  readonly compensationSubscriptions = new CompensationSubscriptions(this.tables);
+  readonly businessIds = new BusinessIds(this.tables);
+  readonly idempotencyKeys = new IdempotencyKeys(this.tables);
+  readonly resources = this.tables.table('resources', entityCodec(resource));
+  readonly resourceVersions = this.tables.stringTable('resource-versions', entityCodec(numberedVersions));
+  readonly taggedVersions = new TaggedVersions(this.tables);
+  readonly clusterVariables = new ClusterVariables(this.tables);
+  readonly inputCollections = this.tables.table(
+    'input-collections',
+    entityCodec(inputCollection, bytesOfInputCollection),
+  );
+  readonly conditionalSubscriptions = new ConditionalSubscriptions(this.tables);
+  readonly userTasks = new UserTasks(this.tables);
+  readonly globalListeners = new GlobalListeners(this.tables);
+  readonly identities = new Identities(this.tables);
+  readonly initialEntries = new InitialEntries(this.tables);
+  readonly groupNames = new GroupNames(this.tables);
+  readonly lowestKey = new LowestKey(this.tables);
+  readonly compactionPoint = new CompactionPoint(this.tables);
+  readonly purges = this.tables.singleRow('purges', entityCodec(purgeStatus), purgeStatus.create({}));
+  readonly imports = new Imports(this.tables);
+  readonly scaling = this.tables.singleRow('scaling', entityCodec(scalingStatus), scalingStatus.create({}));
+  readonly jobPolicies = new JobPolicies(this.tables);
+  readonly taskCompletions = this.tables.table('task-completions', entityCodec(taskCompletions));
+  readonly processModels = new ProcessModels((key) => this.processDefinitions.get(key)?.value);
+  readonly decisionModels = new DecisionModels(
+    (key) => this.decisionRequirements.get(key)?.value.resource,
+    this.options.cachedDecisionModels,
+  );
 
   // Element instances
 
@@ -352,8 +303,7 @@ export class EngineState {
   }
 
   localVariable(scopeKey: Key, name: string): Variable | undefined {
-    const key = this.#variablesByName.find(scopeKey, name);
-    return key === undefined ? undefined : this.variables.get(key);
+    return this.variables.find(this.#variablesByName.find(scopeKey, name));
   }
 
   hasLocalVariables(scopeKey: Key): boolean {

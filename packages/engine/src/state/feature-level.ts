@@ -3,25 +3,25 @@ import { FEATURE_LEVELS, LATEST_FEATURE_LEVEL } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { UnknownEventError } from '../kernel/errors.js';
 import { entityCodec } from './entity-codec.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 
 const storedLevel = object((field) => ({ level: field.int() }));
 
-const ONLY_ROW = 'partition';
-
 export class FeatureLevel {
-  readonly #table: StringTable<Infer<typeof storedLevel>>;
+  readonly #table: SingleRow<Infer<typeof storedLevel>>;
   /** Caches that the latest level has been reached. Every batch reads the level, and it never decreases. */
   #isLatest = false;
 
   constructor(tables: TableSet) {
-    this.#table = tables.stringTable('feature-level', entityCodec(storedLevel));
+    this.#table = tables.singleRow('feature-level', entityCodec(storedLevel), {
+      level: FEATURE_LEVELS.INITIAL,
+    });
   }
 
   get current(): number {
     if (this.#isLatest) return LATEST_FEATURE_LEVEL;
-    const level = this.#table.get(ONLY_ROW)?.level ?? FEATURE_LEVELS.INITIAL;
+    const { level } = this.#table.value;
     this.#isLatest = level === LATEST_FEATURE_LEVEL;
     return level;
   }
@@ -42,6 +42,6 @@ export class FeatureLevel {
           `Start a newer version on this data.`,
       );
     }
-    if (level > this.current) this.#table.put(ONLY_ROW, { level });
+    if (level > this.current) this.#table.put({ level });
   }
 }

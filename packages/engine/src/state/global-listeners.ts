@@ -8,7 +8,7 @@ import {
 } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 
 const listenerList = object((field) => ({
@@ -22,22 +22,19 @@ const listenerList = object((field) => ({
 }));
 type ListenerList = Infer<typeof listenerList>;
 
-const ONLY_ROW = 'partition';
-const NO_LISTENERS = listenerList.create({});
-
 export function inRunningOrder(listeners: readonly GlobalListenerValue[]): readonly GlobalListenerValue[] {
   return listeners.toSorted((a, b) => b.priority - a.priority || (a.id < b.id ? -1 : 1));
 }
 
 export class GlobalListeners {
-  readonly #table: StringTable<ListenerList>;
+  readonly #row: SingleRow<ListenerList>;
 
   constructor(tables: TableSet) {
-    this.#table = tables.stringTable('global-listeners', entityCodec(listenerList));
+    this.#row = tables.singleRow('global-listeners', entityCodec(listenerList), listenerList.create({}));
   }
 
   get all(): readonly GlobalListenerValue[] {
-    return this.#row.listeners;
+    return this.#row.value.listeners;
   }
 
   get(id: string): GlobalListenerValue | undefined {
@@ -49,24 +46,20 @@ export class GlobalListeners {
   }
 
   hasApplied(changeKey: Key): boolean {
-    return changeKey <= this.#row.lastChangeKey;
+    return changeKey <= this.#row.value.lastChangeKey;
   }
 
   /** Applies a change that was made through the API. `listener` is undefined for a deletion. */
   change(changeKey: Key, id: string, listener: GlobalListenerValue | undefined): void {
     const others = this.all.filter((other) => other.id !== id);
     const listeners = listener === undefined ? others : inRunningOrder([...others, listener]);
-    this.#table.put(ONLY_ROW, { listeners, lastChangeKey: changeKey });
+    this.#row.put({ listeners, lastChangeKey: changeKey });
   }
 
   /** Replaces the configured listeners. A configured listener also replaces an API listener with the same id. */
   configure(configured: readonly GlobalListenerValue[]): void {
     const ids = new Set(configured.map(({ id }) => id));
     const others = this.all.filter(({ id, source }) => source === 'API' && !ids.has(id));
-    this.#table.put(ONLY_ROW, { ...this.#row, listeners: inRunningOrder([...others, ...configured]) });
-  }
-
-  get #row(): ListenerList {
-    return this.#table.get(ONLY_ROW) ?? NO_LISTENERS;
+    this.#row.put({ ...this.#row.value, listeners: inRunningOrder([...others, ...configured]) });
   }
 }

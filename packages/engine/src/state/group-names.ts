@@ -3,7 +3,7 @@ import { NO_KEY, type GroupNamesValue, type Key, type NamedGroup } from '@grevy/
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { GroupIndex } from './table/group-index.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
@@ -21,23 +21,20 @@ const status = object((field) => ({
 }));
 type Status = Infer<typeof status>;
 
-const ONLY_ROW = 'partition';
-const UNCHANGED = status.create({});
-
 export class GroupNames {
   readonly #byId = new GroupIndex<StoredGroup, string>(({ groupId }) => groupId);
   readonly #byName = new GroupIndex<StoredGroup, string>(({ name }) => (name === '' ? undefined : name));
   /** The groups, by the key of the identity event that produced each entry. */
   readonly table: Table<StoredGroup>;
-  readonly #status: StringTable<Status>;
+  readonly #status: SingleRow<Status>;
 
   constructor(tables: TableSet) {
     this.table = tables.table('group-names', entityCodec(storedGroup), [this.#byId, this.#byName]);
-    this.#status = tables.stringTable('group-names-status', entityCodec(status));
+    this.#status = tables.singleRow('group-names-status', entityCodec(status), status.create({}));
   }
 
   get status(): Status {
-    return this.#status.get(ONLY_ROW) ?? UNCHANGED;
+    return this.#status.value;
   }
 
   /** Returns the name of a group, or undefined if no group has this ID. */
@@ -58,7 +55,7 @@ export class GroupNames {
   change(changeKey: Key, { groups, origin }: GroupNamesValue): void {
     this.put(groups);
     const isIncomplete = origin === 'UPGRADE' || (origin !== 'END_OF_UPGRADE' && this.status.isIncomplete);
-    this.#status.put(ONLY_ROW, { lastChangeKey: changeKey, isIncomplete });
+    this.#status.put({ lastChangeKey: changeKey, isIncomplete });
   }
 
   put(groups: readonly NamedGroup[]): void {

@@ -12,9 +12,10 @@ import {
   type Key,
 } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
+import { MAX_RECENT_IDENTITY_DELETIONS } from '../limits.js';
 import { entityCodec } from './entity-codec.js';
 import { GroupIndex } from './table/group-index.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
@@ -28,7 +29,6 @@ const summary = object((field) => ({
 }));
 type Summary = Infer<typeof summary>;
 
-const ONLY_ROW = 'partition';
 const UNCHANGED = summary.create({});
 const ALL = 'all';
 
@@ -42,7 +42,13 @@ export class Identities {
   );
   /** The identity entries, by the key of the event that last changed them. */
   readonly #entries: Table<IdentityEntry>;
-  readonly #summary: StringTable<Summary>;
+  readonly #summary: SingleRow<Summary>;
+  /**
+   * The latest deletions by their keys, which spare gateways a new copy. They are a cache and no state. Each names its predecessor,
+   * so one that was rolled back cannot be reached from the summary.
+   */
+  readonly #recentDeletions = new Map<Key, { readonly previousKey: Key; readonly ids: readonly string[] }>();
+  #recentIdCount = 0;
 
   constructor(tables: TableSet) {
     this.#entries = tables.table('identity-entries', entityCodec(identityEntry), [
@@ -52,11 +58,11 @@ export class Identities {
       this.#byOwner,
       this.#byContainer,
     ]);
-    this.#summary = tables.stringTable('identity-summary', entityCodec(summary));
+    this.#summary = tables.singleRow('identity-summary', entityCodec(summary), UNCHANGED);
   }
 
   get summary(): Summary {
-    return this.#summary.get(ONLY_ROW) ?? UNCHANGED;
+    return this.#summary.value;
   }
 
   get size(): number {
@@ -89,9 +95,20 @@ export class Identities {
 
   /** Yields the identity entries that were changed after the event with the key `lastKey`, oldest first. */
   *changedAfter(lastKey: Key): Generator<readonly [Key, IdentityEntry]> {
-    if (this.summary.lastChangeKey <= lastKey) return;
-    const keys = [...this.#all.keysOf(ALL)].filter((key) => key > lastKey).sort((a, b) => a - b);
-    for (const key of keys) if (isKey(key)) yield [key, this.#entries.getOrThrow(key)];
+    for (const key of this.#all.keysOf(ALL, lastKey + 1))
+      if (isKey(key)) yield [key, this.#entries.getOrThrow(key)];
+  }
+
+  /** Returns the IDs of the entries that were deleted after the deletion with this key, or undefined if not all are known. */
+  deletedAfter(deletionKey: number): readonly string[] | undefined {
+    const ids: string[] = [];
+    for (let key = this.summary.lastDeletionKey; key !== deletionKey;) {
+      const deletion = this.#recentDeletions.get(key);
+      if (deletion === undefined || deletion.previousKey >= key) return undefined;
+      ids.push(...deletion.ids);
+      key = deletion.previousKey;
+    }
+    return ids;
   }
 
   put(changeKey: Key, entity: IdentityEntity): void {
@@ -100,7 +117,7 @@ export class Identities {
       previousKey === undefined ? changeKey : this.#entries.getOrThrow(previousKey).creationKey;
     if (previousKey !== undefined) this.#entries.delete(previousKey);
     this.#entries.put(changeKey, { entity, creationKey });
-    this.#summary.put(ONLY_ROW, {
+    this.#summary.put({
       ...this.summary,
       lastChangeKey: changeKey,
       hasHadAdministrator: this.summary.hasHadAdministrator || isAdministrator(entity),
@@ -110,20 +127,29 @@ export class Identities {
   /** Deletes an entity with its memberships and authorizations, which a new entity with the same name would otherwise inherit. */
   delete(changeKey: Key, id: string): void {
     const keys = [this.#byId, this.#byOwner, this.#byContainer].flatMap((index) => [...index.keysOf(id)]);
+    const ids = [...new Set([id, ...keys.flatMap((key) => this.#entityAt(key) ?? []).map(idOfEntity)])];
+    this.#recentDeletions.set(changeKey, { previousKey: this.summary.lastDeletionKey, ids });
+    this.#recentIdCount += ids.length;
+    if (this.#recentIdCount > MAX_RECENT_IDENTITY_DELETIONS) this.#forgetDeletions();
     for (const key of keys) this.#entries.delete(key);
-    this.#summary.put(ONLY_ROW, { ...this.summary, lastChangeKey: changeKey, lastDeletionKey: changeKey });
+    this.#summary.update({ lastChangeKey: changeKey, lastDeletionKey: changeKey });
   }
 
   markReadyRolesUpgraded(): void {
-    this.#summary.put(ONLY_ROW, { ...this.summary, areReadyRolesUpgraded: true });
+    this.#summary.update({ areReadyRolesUpgraded: true });
   }
 
   /**
-   * Records that a purge has deleted all identity data. As after any deletion, each gateway then replaces its cached copy of that
-   * data completely.
+   * Records that a purge has deleted all identity data. Each gateway then replaces its copy of that data completely.
    */
   markPurged(purgeKey: Key): void {
-    this.#summary.put(ONLY_ROW, { ...UNCHANGED, lastDeletionKey: purgeKey });
+    this.#summary.put({ ...UNCHANGED, lastDeletionKey: purgeKey });
+    this.#forgetDeletions();
+  }
+
+  #forgetDeletions(): void {
+    this.#recentDeletions.clear();
+    this.#recentIdCount = 0;
   }
 
   #entityAt(key: number | undefined): IdentityEntity | undefined {

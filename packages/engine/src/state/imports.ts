@@ -3,7 +3,7 @@ import { entriesOfItems, HOLDS, instanceItem, NO_KEY, type InstanceEntry, type K
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { GroupIndex } from './table/group-index.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
@@ -36,7 +36,6 @@ export type Receipt = Infer<typeof receipt>;
 const storedPart = object((field) => ({ rootKey: field.key(), entries: field.listOf(instanceItem) }));
 type StoredPart = Infer<typeof storedPart>;
 
-const ONLY_ROW = 'partition';
 export const NO_IMPORT = importStatus.create({});
 
 export class Imports {
@@ -44,16 +43,16 @@ export class Imports {
   /** The stored parts of hierarchies whose last part has not arrived. Only the import reads them. */
   readonly parts: Table<StoredPart>;
   readonly #partsByRoot = new GroupIndex<StoredPart, number>(({ rootKey }) => rootKey);
-  readonly #status: StringTable<ImportStatus>;
+  readonly #status: SingleRow<ImportStatus>;
 
   constructor(tables: TableSet) {
-    this.#status = tables.stringTable('import-status', entityCodec(importStatus));
+    this.#status = tables.singleRow('import-status', entityCodec(importStatus), NO_IMPORT);
     this.receipts = tables.table('import-receipts', entityCodec(receipt));
     this.parts = tables.table('import-parts', entityCodec(storedPart, bytesOfPart), [this.#partsByRoot]);
   }
 
   get status(): ImportStatus {
-    return (this.#status.size === 0 ? undefined : this.#status.get(ONLY_ROW)) ?? NO_IMPORT;
+    return this.#status.value;
   }
 
   get isOnHold(): boolean {
@@ -61,7 +60,7 @@ export class Imports {
   }
 
   update(changes: Partial<ImportStatus>): void {
-    this.#status.put(ONLY_ROW, importStatus.with(this.status, changes));
+    this.#status.put(importStatus.with(this.status, changes));
   }
 
   storedEntriesOf(rootKey: Key): InstanceEntry[] {

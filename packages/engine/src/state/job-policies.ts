@@ -23,6 +23,7 @@ import { activatableGroup } from './job.js';
 import { RecentActivations } from './recent-activations.js';
 import { RecentPolls } from './recent-polls.js';
 import { GroupIndex } from './table/group-index.js';
+import type { SingleRow } from './table/single-row.js';
 import type { StringTable } from './table/string-table.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
@@ -56,7 +57,6 @@ const permitAccount = object((field) => ({
 
 const lastChange = object((field) => ({ key: field.key() }));
 
-const ONLY_ROW = 'partition';
 const NO_POLICIES: readonly JobPolicyValue[] = [];
 
 export function hasLimit({ maxActive, rateActivations }: JobPolicyValue): boolean {
@@ -112,7 +112,7 @@ export class JobPolicies {
   readonly table: Table<JobPolicyValue>;
   /** The job policies from the server's configuration, as they were last applied, by `jobPolicyId`. Only partition 1 has them. */
   readonly configured: StringTable<JobPolicyValue>;
-  readonly #lastChange: StringTable<Infer<typeof lastChange>>;
+  readonly #lastChange: SingleRow<Infer<typeof lastChange>>;
   /** The job queues, by the id that `queueIdOf` returns. */
   readonly queues: StringTable<JobQueue>;
   /**
@@ -137,7 +137,7 @@ export class JobPolicies {
       'job-policies-configured',
       entityCodec(VALUE_TYPES.JOB_POLICY.value),
     );
-    this.#lastChange = tables.stringTable('job-policies-last-change', entityCodec(lastChange));
+    this.#lastChange = tables.singleRow('job-policies-last-change', entityCodec(lastChange), { key: NO_KEY });
     this.queues = tables.stringTable('job-queues', entityCodec(jobQueue));
     this.accounts = tables.table('job-permit-accounts', entityCodec(permitAccount));
     this.ledgers = tables.table('job-permit-ledgers', entityCodec(permitLedger));
@@ -152,13 +152,11 @@ export class JobPolicies {
   }
 
   find(scope: JobPolicyScope): JobPolicyValue | undefined {
-    const key = this.#keyOf(scope);
-    return key === undefined ? undefined : this.table.get(key);
+    return this.table.find(this.#keyOf(scope));
   }
 
   withLimitKey(limitKey: Key): JobPolicyValue | undefined {
-    const key = this.#byLimitKey.first(limitKey);
-    return key === undefined ? undefined : this.table.get(key);
+    return this.table.find(this.#byLimitKey.first(limitKey));
   }
 
   /** Returns the policies of a job type, narrowest first. */
@@ -188,14 +186,14 @@ export class JobPolicies {
 
   /** Whether a change has already been applied. One partition makes all changes, so their keys ascend. */
   hasApplied(changeKey: Key): boolean {
-    return changeKey <= (this.#lastChange.get(ONLY_ROW)?.key ?? 0);
+    return changeKey <= this.#lastChange.value.key;
   }
 
   /** Deletes and returns the policy with this scope. */
   delete(changeKey: Key, scope: JobPolicyScope): JobPolicyValue | undefined {
     // The stored key of the last change must never decrease. Changes can arrive out of order, because a newly added partition
     // receives copies of old policies in between newer changes.
-    if (!this.hasApplied(changeKey)) this.#lastChange.put(ONLY_ROW, { key: changeKey });
+    if (!this.hasApplied(changeKey)) this.#lastChange.put({ key: changeKey });
     const key = this.#keyOf(scope);
     return key === undefined ? undefined : this.table.delete(key);
   }

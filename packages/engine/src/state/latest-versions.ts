@@ -11,8 +11,7 @@ export function latestDecision(
   decisionId: string,
   tenantId: string,
 ): Decision | undefined {
-  const key = state.decisionVersions.get(tenantScoped(tenantId, decisionId))?.keys.at(-1);
-  return key === undefined ? undefined : state.decisions.get(key);
+  return state.decisions.find(state.decisionVersions.get(tenantScoped(tenantId, decisionId))?.keys.at(-1));
 }
 
 export function latestDecisionRequirements(
@@ -20,8 +19,9 @@ export function latestDecisionRequirements(
   id: string,
   tenantId: string,
 ): DecisionRequirements | undefined {
-  const key = state.decisionRequirementsVersions.get(tenantScoped(tenantId, id))?.keys.at(-1);
-  return key === undefined ? undefined : state.decisionRequirements.get(key);
+  return state.decisionRequirements.find(
+    state.decisionRequirementsVersions.get(tenantScoped(tenantId, id))?.keys.at(-1),
+  );
 }
 
 export function latestForm(state: EngineState, formId: string, tenantId: string): Form | undefined {

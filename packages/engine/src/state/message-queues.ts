@@ -28,8 +28,9 @@ export class MessageQueues {
   }
 
   headOf(address: QueueAddress): MessageQueueValue | undefined {
-    const key = this.table.size === 0 ? undefined : this.#queues.headOf(ALL_QUEUES, queueText(address));
-    return key === undefined ? undefined : this.table.get(key);
+    return this.table.find(
+      this.table.size === 0 ? undefined : this.#queues.headOf(ALL_QUEUES, queueText(address)),
+    );
   }
 
   /** Yields the first message of each queue. The table may change during the iteration. */

@@ -1,5 +1,5 @@
 /** Message start events of processes, and the instances that they started (spec 12 §12.7). */
-import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { compareStoredText } from './storage-order.js';
@@ -50,13 +50,13 @@ export class MessageStartEventSubscriptions {
   }
 
   find(processDefinitionKey: Key, messageName: string): MessageStartEventSubscription | undefined {
-    return this.#get(this.#byDefinition.find(processDefinitionKey, messageName));
+    return this.table.find(this.#byDefinition.find(processDefinitionKey, messageName));
   }
 
   /** The processes that a message of this name starts, ascending by definition. */
   ofMessage(tenantId: string, messageName: string): readonly MessageStartEventSubscription[] {
     return [...this.#byMessageName.keysOf(messageNameText(tenantId, messageName))]
-      .flatMap((key) => this.#get(key) ?? [])
+      .flatMap((key) => this.table.find(key) ?? [])
       .sort((a, b) => a.value.processDefinitionKey - b.value.processDefinitionKey);
   }
 
@@ -64,7 +64,7 @@ export class MessageStartEventSubscriptions {
   ofDefinition(processDefinitionKey: Key): readonly MessageStartEventSubscription[] {
     return this.#byDefinition
       .keysOf(processDefinitionKey)
-      .flatMap((key) => this.#get(key) ?? [])
+      .flatMap((key) => this.table.find(key) ?? [])
       .sort((a, b) => compareStoredText(a.value.messageName, b.value.messageName));
   }
 
@@ -72,8 +72,8 @@ export class MessageStartEventSubscriptions {
     return !this.#locks.isEmpty(lockText(bpmnProcessId, correlationKey));
   }
 
-  #get(key: number | undefined): MessageStartEventSubscription | undefined {
-    return key !== undefined && isKey(key) ? this.table.get(key) : undefined;
+  lockOn(bpmnProcessId: string, correlationKey: string): MessageStartLock | undefined {
+    return this.locks.find(this.#locks.first(lockText(bpmnProcessId, correlationKey)));
   }
 }
 

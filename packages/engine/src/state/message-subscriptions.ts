@@ -2,7 +2,7 @@
  * Stores the message subscriptions on the partition that their correlation key selects, which also receives the matching messages
  * (spec 12 §12.3).
  */
-import { isKey, partitionOfKey, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { partitionOfKey, VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_1, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import {
@@ -88,7 +88,7 @@ export class MessageSubscriptions {
   }
 
   find(elementInstanceKey: Key, messageName: string): MessageSubscription | undefined {
-    return this.#get(this.#byElement.find(elementInstanceKey, messageName));
+    return this.table.find(this.#byElement.find(elementInstanceKey, messageName));
   }
 
   /**
@@ -103,7 +103,7 @@ export class MessageSubscriptions {
   ): readonly MessageSubscription[] {
     const [index, group] = this.#waitingFor(address, businessId);
     return index.headsOf(group).flatMap((key) => {
-      const head = this.#get(key);
+      const head = this.table.find(key);
       if (head === undefined || accepts(head.value.fingerprint)) return head ?? [];
       return this.firstWaitingOf(address, businessId, head.value.bpmnProcessId, accepts) ?? [];
     });
@@ -117,7 +117,7 @@ export class MessageSubscriptions {
   ): MessageSubscription | undefined {
     const [index, group] = this.#waitingFor(address, businessId);
     for (const key of index.keysOf(group, bpmnProcessId)) {
-      const subscription = this.#get(key);
+      const subscription = this.table.find(key);
       if (subscription !== undefined && accepts(subscription.value.fingerprint)) return subscription;
     }
     return undefined;
@@ -137,13 +137,13 @@ export class MessageSubscriptions {
    * process, message name and value of `interrupting`.
    */
   inFlight(address: QueueAddress): readonly MessageSubscription[] {
-    return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.#get(key) ?? []);
+    return this.#inFlight.headsOf(queueText(address)).flatMap((key) => this.table.find(key) ?? []);
   }
 
   /** Yields the subscriptions whose element has not acknowledged its message yet, ascending by key. */
   *correlating(): Generator<MessageSubscription, void, undefined> {
     for (const key of this.#correlating.keysOf(CORRELATING)) {
-      const subscription = this.#get(key);
+      const subscription = this.table.find(key);
       if (subscription !== undefined) yield subscription;
     }
   }
@@ -157,9 +157,5 @@ export class MessageSubscriptions {
       const subscription = this.table.get(key);
       if (subscription !== undefined) yield subscription;
     }
-  }
-
-  #get(key: number | undefined): MessageSubscription | undefined {
-    return key !== undefined && isKey(key) ? this.table.get(key) : undefined;
   }
 }

@@ -4,12 +4,11 @@ import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
-import type { StringTable } from './table/string-table.js';
+import type { SingleRow } from './table/single-row.js';
 import type { TableSet } from './table/table-set.js';
 import type { Table } from './table/table.js';
 
 const summary = object((field) => ({ generationKey: field.key(NO_KEY) }));
-const ONLY_ROW = 'partition';
 
 export class People {
   readonly #byUsername = new GroupIndex<PersonValue, string>(({ username }) => username);
@@ -19,12 +18,12 @@ export class People {
   readonly #byKey = new DueIndex<PersonValue>(() => [0]);
   /** The people, by the key of the event that last changed them. */
   readonly #entries: Table<PersonValue>;
-  readonly #summary: StringTable<Infer<typeof summary>>;
+  readonly #summary: SingleRow<Infer<typeof summary>>;
 
   constructor(tables: TableSet) {
     const indexes = [this.#byUsername, this.#bySignIn, this.#byKey];
     this.#entries = tables.table('people', entityCodec(VALUE_TYPES.PERSON.value), indexes);
-    this.#summary = tables.stringTable('people-summary', entityCodec(summary));
+    this.#summary = tables.singleRow('people-summary', entityCodec(summary), { generationKey: NO_KEY });
   }
 
   get size(): number {
@@ -36,7 +35,7 @@ export class People {
    * notice deletions. It is the key of the last deletion, or of the first entry if nothing was deleted.
    */
   get generationKey(): Key {
-    return this.#summary.get(ONLY_ROW)?.generationKey ?? NO_KEY;
+    return this.#summary.value.generationKey;
   }
 
   get(username: string): PersonValue | undefined {
@@ -61,12 +60,12 @@ export class People {
   put(changeKey: Key, person: PersonValue): void {
     this.#remove(person.username);
     this.#entries.insert(changeKey, person);
-    if (this.generationKey === NO_KEY) this.#summary.put(ONLY_ROW, { generationKey: changeKey });
+    if (this.generationKey === NO_KEY) this.#summary.put({ generationKey: changeKey });
   }
 
   delete(changeKey: Key, username: string): void {
     this.#remove(username);
-    this.#summary.put(ONLY_ROW, { generationKey: changeKey });
+    this.#summary.put({ generationKey: changeKey });
   }
 
   #remove(username: string): void {

@@ -1,5 +1,5 @@
 /** Stores the message subscriptions that elements wait on, on the partition of their process instance (spec 12 §12.3). */
-import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { compareStoredText } from './storage-order.js';
@@ -44,7 +44,7 @@ export class ProcessMessageSubscriptions {
   }
 
   find(elementInstanceKey: Key, messageName: string): ProcessMessageSubscription | undefined {
-    return this.#get(this.#byElement.find(elementInstanceKey, messageName));
+    return this.table.find(this.#byElement.find(elementInstanceKey, messageName));
   }
 
   /** All subscriptions of an element instance, by message name in storage order. */
@@ -52,19 +52,15 @@ export class ProcessMessageSubscriptions {
     if (!this.#byElement.hasAny(elementInstanceKey)) return [];
     return this.#byElement
       .keysOf(elementInstanceKey)
-      .flatMap((key) => this.#get(key) ?? [])
+      .flatMap((key) => this.table.find(key) ?? [])
       .sort((a, b) => compareStoredText(a.value.messageName, b.value.messageName));
   }
 
   /** The subscriptions that are opening or closing, ascending by key. */
   *pending(): Generator<ProcessMessageSubscription, void, undefined> {
     for (const key of this.#pending.keysOf(PENDING)) {
-      const subscription = this.#get(key);
+      const subscription = this.table.find(key);
       if (subscription !== undefined) yield subscription;
     }
-  }
-
-  #get(key: number | undefined): ProcessMessageSubscription | undefined {
-    return key !== undefined && isKey(key) ? this.table.get(key) : undefined;
   }
 }

@@ -1,11 +1,8 @@
 /** Stores how far a partition has got with the latest purge, which deletes all data of the cluster (ADR 154). */
 import { NO_KEY } from '@grevy/protocol';
-import { object, type Infer } from '@grevy/protocol/schema';
-import { entityCodec } from './entity-codec.js';
-import type { StringTable } from './table/string-table.js';
-import type { TableSet } from './table/table-set.js';
+import { object } from '@grevy/protocol/schema';
 
-const purgeStatus = object((field) => ({
+export const purgeStatus = object((field) => ({
   /** The change ids of the last CLEARED, PURGED and COMPLETED events. Each is 0 if there has been no such event. */
   clearedId: field.long(0),
   purgedId: field.long(0),
@@ -15,23 +12,3 @@ const purgeStatus = object((field) => ({
   /** The log position of the command that last deleted the state. */
   commandPosition: field.long(0),
 }));
-export type PurgeStatus = Infer<typeof purgeStatus>;
-
-const ONLY_ROW = 'partition';
-const NEVER_PURGED = purgeStatus.create({});
-
-export class Purges {
-  readonly #table: StringTable<PurgeStatus>;
-
-  constructor(tables: TableSet) {
-    this.#table = tables.stringTable('purges', entityCodec(purgeStatus));
-  }
-
-  get status(): PurgeStatus {
-    return this.#table.get(ONLY_ROW) ?? NEVER_PURGED;
-  }
-
-  update(changes: Partial<PurgeStatus>): void {
-    this.#table.put(ONLY_ROW, { ...this.status, ...changes });
-  }
-}

@@ -1,11 +1,8 @@
 /** What a partition knows of partitions that were added after the first start (ADR 165). */
 import { NO_KEY } from '@grevy/protocol';
-import { object, type Infer } from '@grevy/protocol/schema';
-import { entityCodec } from './entity-codec.js';
-import type { StringTable } from './table/string-table.js';
-import type { TableSet } from './table/table-set.js';
+import { object } from '@grevy/protocol/schema';
 
-const scalingStatus = object((field) => ({
+export const scalingStatus = object((field) => ({
   /** The partition counts of the last ANNOUNCED or SCALED_UP event, or 0 if there was none. */
   partitionCount: field.int(0),
   readyPartitionCount: field.int(0),
@@ -17,23 +14,3 @@ const scalingStatus = object((field) => ({
    */
   lastStepKey: field.key(NO_KEY),
 }));
-export type ScalingStatus = Infer<typeof scalingStatus>;
-
-const ONLY_ROW = 'partition';
-const NEVER_SCALED = scalingStatus.create({});
-
-export class Scaling {
-  readonly #table: StringTable<ScalingStatus>;
-
-  constructor(tables: TableSet) {
-    this.#table = tables.stringTable('scaling', entityCodec(scalingStatus));
-  }
-
-  get status(): ScalingStatus {
-    return (this.#table.size === 0 ? undefined : this.#table.get(ONLY_ROW)) ?? NEVER_SCALED;
-  }
-
-  update(changes: Partial<ScalingStatus>): void {
-    this.#table.put(ONLY_ROW, { ...this.status, ...changes });
-  }
-}

@@ -1,5 +1,5 @@
 /** Stores the signal subscriptions of waiting elements and of process start events (spec 12 §12.13). */
-import { isKey, VALUE_TYPES, type Key } from '@grevy/protocol';
+import { VALUE_TYPES, type Key } from '@grevy/protocol';
 import { object, type Infer } from '@grevy/protocol/schema';
 import { entityCodec } from './entity-codec.js';
 import { tenantScoped } from './process-definition.js';
@@ -38,13 +38,13 @@ export class SignalSubscriptions {
   }
 
   find(subscriberKey: Key, signalName: string): SignalSubscription | undefined {
-    return this.#get(this.#bySubscriber.find(subscriberKey, signalName));
+    return this.table.find(this.#bySubscriber.find(subscriberKey, signalName));
   }
 
   /** Returns a copy of the tenant's subscriptions to a signal, ascending by subscriber key. */
   ofSignal(signalName: string, tenantId: string): readonly SignalSubscription[] {
     return [...this.#bySignalName.keysOf(tenantScoped(tenantId, signalName))]
-      .flatMap((key) => this.#get(key) ?? [])
+      .flatMap((key) => this.table.find(key) ?? [])
       .sort((a, b) => subscriberOf(a) - subscriberOf(b));
   }
 
@@ -60,11 +60,11 @@ export class SignalSubscriptions {
       if (key > lastKey) break;
       keys.push(key);
     }
-    return keys.flatMap((key) => this.#get(key) ?? []);
+    return keys.flatMap((key) => this.table.find(key) ?? []);
   }
 
   oldestOf(signalName: string, tenantId: string): SignalSubscription | undefined {
-    return this.#get(this.#bySignalName.first(tenantScoped(tenantId, signalName)));
+    return this.table.find(this.#bySignalName.first(tenantScoped(tenantId, signalName)));
   }
 
   /** Returns the subscriptions of an element instance or a process definition, by signal name in storage order. */
@@ -72,11 +72,7 @@ export class SignalSubscriptions {
     if (!this.#bySubscriber.hasAny(subscriberKey)) return [];
     return this.#bySubscriber
       .keysOf(subscriberKey)
-      .flatMap((key) => this.#get(key) ?? [])
+      .flatMap((key) => this.table.find(key) ?? [])
       .sort((a, b) => compareStoredText(a.value.signalName, b.value.signalName));
-  }
-
-  #get(key: number | undefined): SignalSubscription | undefined {
-    return key !== undefined && isKey(key) ? this.table.get(key) : undefined;
   }
 }

@@ -79,6 +79,7 @@ export const TABLE_SCOPES = {
   'import-receipts': 'local',
   'import-status': 'local',
   inbox: 'local',
+  'awaited-requests': 'local',
   incidents: 'local',
   'input-collections': 'local',
   // A new partition gets no copy of the job queues and permit accounts. It creates them itself when it applies the job policies,

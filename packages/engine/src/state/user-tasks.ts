@@ -72,7 +72,6 @@ export class UserTasks {
 
   /** The native task of an element instance. */
   ofElement(elementInstanceKey: Key): UserTask | undefined {
-    const key = this.native.size === 0 ? undefined : this.#byElement.first(elementInstanceKey);
-    return key === undefined ? undefined : this.native.get(key);
+    return this.native.find(this.native.size === 0 ? undefined : this.#byElement.first(elementInstanceKey));
   }
 }

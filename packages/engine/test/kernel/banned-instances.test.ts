@@ -1,7 +1,6 @@
 // A banned process instance can be canceled, and rejects every other request (ADR 271).
-import { FEATURE_LEVELS, NO_KEY } from '@grevy/protocol';
+import { NO_KEY } from '@grevy/protocol';
 import { expect, test } from 'vitest';
-import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { InstanceScene } from '@grevy/test-support/engine/instance-scene';
 
 const CHILD = `process child listeners=cancel:cleanUp
@@ -40,23 +39,20 @@ function deleteDefinitionOf(scene, key) {
   expect(scene.state.processDefinitions.has(resourceKey)).toBe(false);
 }
 
-tableTest([FEATURE_LEVELS.ENGINE_OF_8_10, FEATURE_LEVELS.GREVY_1_1])(
-  'at feature level %i, a large banned instance is canceled and deleted',
-  (featureLevel) => {
-    const scene = new InstanceScene([CHILD], { featureLevel, limits: { maxBatchBytes: 30_000 } });
-    const key = scene.start('child', { ...VARIABLES, n: 300 });
-    scene.ban(key);
-    scene.restart();
+test('a large banned instance is canceled and deleted', () => {
+  const scene = new InstanceScene([CHILD], { limits: { maxBatchBytes: 30_000 } });
+  const key = scene.start('child', { ...VARIABLES, n: 300 });
+  scene.ban(key);
+  scene.restart();
 
-    expect(scene.cancel(key).kind).toBe('accepted');
+  expect(scene.cancel(key).kind).toBe('accepted');
 
-    scene.assertNothingIsLeft();
-    expect(
-      scene.send('HISTORY_DELETION', 'DELETE', NO_KEY, { resourceKey: key, resourceType: 'PROCESS_INSTANCE' })
-        .kind,
-    ).toBe('accepted');
-  },
-);
+  scene.assertNothingIsLeft();
+  expect(
+    scene.send('HISTORY_DELETION', 'DELETE', NO_KEY, { resourceKey: key, resourceType: 'PROCESS_INSTANCE' })
+      .kind,
+  ).toBe('accepted');
+});
 
 test.each([
   ['its caller is canceled', ({ scene, parent }) => scene.cancel(parent)],
@@ -185,23 +181,6 @@ test('banned callers end also if their termination needs further batches', () =>
   expect(scene.written('CONTINUE_TERMINATING_ELEMENT')).toMatchObject([{ bpmnProcessId: 'a' }]);
   scene.assertNothingIsLeft();
 });
-
-test(
-  'a banned instance without its definition is terminated only after the upgrade',
-  { tags: 'long' },
-  () => {
-    const { scene, parent, child } = hierarchy({ featureLevel: FEATURE_LEVELS.ENGINE_OF_8_10 });
-    scene.ban(child);
-    deleteDefinitionOf(scene, child);
-
-    scene.cancel(parent);
-    expect(scene.state.instanceOf(child).state).toBe('ELEMENT_ACTIVATED');
-
-    scene.finishUpgrade();
-    expect(scene.cancel(parent).reason).toBeUndefined();
-    scene.assertNothingIsLeft();
-  },
-);
 
 test('the steps that were under way when an instance was banned are dropped', { tags: 'long' }, () => {
   const { scene, child } = hierarchy();

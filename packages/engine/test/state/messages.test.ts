@@ -1,5 +1,5 @@
 // Which buffered message a process gets next: what the index finds is what looking at every message finds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { makeKey, VALUE_TYPES } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
@@ -25,8 +25,8 @@ describe('the next buffered message of a process', () => {
   propertyTest(
     'is the oldest one that is alive and that it has not got',
     { quick: 50, full: 500 },
-    (numRuns) => {
-      fc.assert(
+    async (numRuns) => {
+      await fc.assert(
         fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
           const state = new EngineState(1);
           const { messages } = state;

@@ -1,6 +1,6 @@
 // Which variables a scope sees, and in which order (spec 13 §8.1).
 import { documentEntries, makeKey, type JsonText, type Key } from '@grevy/protocol';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { compareStoredText } from '../../src/state/storage-order.js';
@@ -29,8 +29,8 @@ function scopesWith(namesOfScopes: readonly (readonly string[])[]): VariableScop
 propertyTest(
   'given any scopes, then inner ones come first and hide outer ones, and each is in the order of storage',
   { quick: 30, full: 300 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(fc.array(names, { minLength: 1, maxLength: 4 }), names, (scopes, fetched) => {
         const expected = scopes
           .flatMap((local, depth) => [...local].sort(compareStoredText).map((name) => [name, String(depth)]))

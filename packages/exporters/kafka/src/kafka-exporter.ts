@@ -15,7 +15,7 @@ import type {
   RecordBatch,
   RefusedRecord,
 } from '@grevy/exporter-api';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { type ISocketFactory, Kafka, logLevel, type Message, type Producer } from 'kafkajs';
 import { readClientProperties } from './client-properties.js';
 import { correctKafkaJs } from './library-corrections.js';

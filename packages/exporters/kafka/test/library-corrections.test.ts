@@ -40,7 +40,7 @@ test('a garbled response costs only its connection', { tags: 'long' }, async () 
   };
 
   await expect(connectWith(Buffer.alloc(4))).rejects.toThrow("not in Kafka's protocol");
-  for (const response of garbled(valid)) await Promise.allSettled([connectWith(response)]);
+  for (const response of await garbled(valid)) await Promise.allSettled([connectWith(response)]);
   await expect(connectWith(valid)).resolves.toBeUndefined();
 });
 

@@ -81,7 +81,7 @@ export class OpenTelemetryExporter implements BatchExporter {
     const refused = [...this.#outcomes].flatMap(([position, reason]) =>
       reason === undefined ? [] : { position, reason },
     );
-    return { metadata: startTimes.toBytes(), refused };
+    return { metadata: startTimes.toBytes(), refused, isFinal: true };
   }
 
   /**

@@ -12,7 +12,7 @@ import { ConnectionPool } from '@grevy/runtime/outgoing';
 import { agentOf } from '@grevy/runtime/outgoing/agents';
 import { proxyOfProcess } from '@grevy/runtime/outgoing/proxies';
 import { renewedTls } from '@grevy/runtime/renewed-tls';
-import { pemOf } from '@grevy/runtime/text-file';
+import { pemOf } from '@grevy/runtime/pem';
 import { MAX_REASON_LENGTH } from './limits.js';
 import { type OpenTelemetryConfiguration, variable } from './opentelemetry-configuration.js';
 
@@ -38,7 +38,7 @@ export class OtlpEndpoint {
     // Forward the warnings of the OpenTelemetry libraries to the server's log. Their logger is global per thread, so this is not
     // done on the main thread, where an application that embeds Grevy may have set its own.
     if (!isMainThread) logWarningsOfLibraries(logger);
-    const agent = agentFor(url);
+    const agent = agentFor(url, logger);
     const options = {
       url: url.href,
       headers: authorization === '' ? {} : { authorization },
@@ -79,15 +79,17 @@ export class OtlpEndpoint {
  * Returns an HTTP agent that supports proxies and reloads certificates. The default agent of the OpenTelemetry libraries does
  * neither. Returns undefined if the default agent is sufficient.
  */
-function agentFor(url: URL): Agent | undefined {
-  const files = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map(
-    (name) => variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`),
-  );
-  const named = files.filter((file) => file !== undefined);
-  // A certificate file that does not exist is no reason to create an agent. The OpenTelemetry libraries warn about such a file,
-  // and continue without it.
-  const hasFiles = named.length > 0 && named.every((file) => existsSync(file));
-  if (!hasFiles && proxyOfProcess(url) === undefined) return undefined;
+function agentFor(url: URL, logger: ExporterLogger): Agent | undefined {
+  const files = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map((name) => {
+    const file = variable(`EXPORTER_OTLP_TRACES_${name}`) ?? variable(`EXPORTER_OTLP_${name}`);
+    if (file === undefined || existsSync(file)) return file;
+    // The OpenTelemetry libraries also continue without a missing file.
+    logger.warn(
+      `The file ${file} (OTEL_EXPORTER_OTLP_${name}) does not exist, so spans are sent without it.`,
+    );
+    return undefined;
+  });
+  if (files.every((file) => file === undefined) && proxyOfProcess(url) === undefined) return undefined;
   const tls = renewedTls(() => {
     const [ca, cert, key] = files.map((file) => (file === undefined ? undefined : pemOf(readFileSync(file))));
     return { ca, cert, key };

@@ -3,9 +3,10 @@ import { type SpanContext, SpanKind, SpanStatusCode, TraceFlags } from '@opentel
 import { millisToHrTime } from '@opentelemetry/core';
 import {
   detectResources,
-  envDetector,
   type Resource,
+  resourceAttributesEnvDetector,
   resourceFromAttributes,
+  serviceNameEnvDetector,
 } from '@opentelemetry/resources';
 import type { ReadableSpan } from '@opentelemetry/sdk-trace';
 import { type AnyRecord, type Key, NO_KEY, TraceIds } from '@grevy/protocol';
@@ -26,7 +27,7 @@ export class OtlpSpans {
     this.#ids = new TraceIds(configuration);
     this.#includesErrorMessages = includeErrorMessages;
     this.#resource = resourceFromAttributes({ 'service.name': 'grevy', 'grevy.cluster.id': namespace })
-      .merge(detectResources({ detectors: [envDetector] }))
+      .merge(detectResources({ detectors: [resourceAttributesEnvDetector, serviceNameEnvDetector] }))
       .merge(serviceName === '' ? null : resourceFromAttributes({ 'service.name': serviceName }));
   }
 

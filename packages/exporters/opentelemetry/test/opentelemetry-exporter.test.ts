@@ -170,6 +170,7 @@ describe('a batch of several requests', () => {
     await played.play(records);
     const [batch] = exportBatch.mock.lastCall;
 
+    expect(await exportBatch.mock.results[0].value).toMatchObject({ isFinal: true });
     expect((await exporter.exportBatch(batch)).refused).toHaveLength(6);
     expect(receiver.requests).toHaveLength(1);
     expect((await exporter.exportBatch({ ...batch, isRetry: true })).refused).toMatchObject([

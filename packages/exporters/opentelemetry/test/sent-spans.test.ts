@@ -21,6 +21,7 @@ function started(result = { code: ExportResultCode.SUCCESS }) {
   };
   const context = {
     configuration: new ExporterConfiguration('traces', args),
+    logger: { warn: vi.fn() },
     setFilter: vi.fn(),
     setBatchLimits: vi.fn(),
   };
@@ -93,12 +94,19 @@ test('stops without waiting for the endpoint, and sends nothing more', async () 
   expect(shutdown).toHaveBeenCalledOnce();
 });
 
-test.each(['TRACES_CERTIFICATE', 'CLIENT_KEY'])('reads the file of %s behind a proxy too', async (name) => {
-  for (const list of ['no_proxy', 'NO_PROXY']) vi.stubEnv(list, '');
-  vi.stubEnv('https_proxy', 'proxy.test:3128').stubEnv(`OTEL_EXPORTER_OTLP_${name}`, 'missing.pem');
+test.each(['TRACES_CERTIFICATE', 'CLIENT_KEY'])(
+  'warns of a missing %s behind a proxy, and sends',
+  async (name) => {
+    for (const list of ['no_proxy', 'NO_PROXY']) vi.stubEnv(list, '');
+    vi.stubEnv('https_proxy', 'proxy.test:3128').stubEnv(`OTEL_EXPORTER_OTLP_${name}`, 'missing.pem');
 
-  await expect(started().play()).rejects.toThrow('missing.pem');
-});
+    const { context, send, play } = started();
+    await play();
+
+    expect(context.logger.warn.mock.calls).toEqual([[expect.stringContaining('missing.pem')]]);
+    expect(send).toHaveBeenCalledOnce();
+  },
+);
 
 test('keeps the password of a malformed address out of the error', () => {
   const configuration = new ExporterConfiguration('traces', { url: 'ana:hush@collector.test' });

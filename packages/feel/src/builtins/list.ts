@@ -13,6 +13,7 @@ import { FeelFunction, type FeelList, type FeelValue, isList, isNumber } from '.
 import { isComparableList, order } from '../values/order.js';
 import { textOf } from '../values/text.js';
 import { builtin, variadic, type Builtin } from './builtin.js';
+import { sortedAsInJava } from './sort-order.js';
 
 export const LIST_FUNCTIONS: readonly Builtin[] = [
   builtin('list contains', ['list', 'element'], ([list, element = null]) => {
@@ -259,7 +260,7 @@ function sort(list: FeelList, precedes: FeelFunction, state: EvaluationState): F
     failure = new FeelError(`fail to sort list by given precedes function: ${reason}`);
     return false;
   };
-  const sorted = [...list].sort((left, right) =>
+  const sorted = sortedAsInJava(list, (left, right) =>
     isBefore(left, right) ? -1 : isBefore(right, left) ? 1 : 0,
   );
   return failure ?? sorted;

@@ -51,7 +51,7 @@ export const NUMERIC_FUNCTIONS: readonly Builtin[] = [
   numberFunction('exp', 'number', (value) => fromDouble(exponential(toDouble(value)))),
   numberFunction('odd', 'number', (value) => compareNumbers(halvingRest(value), 1) === 0),
   numberFunction('even', 'number', (value) => isZero(halvingRest(value))),
-  builtin('random number', [], (_, state) => fromDouble(state.runtime.random())),
+  builtin('random number', [], (_, state) => fromDouble(state.random())),
 ];
 
 function numberFunction(name: string, parameter: string, apply: (value: FeelNumber) => FeelValue): Builtin {

@@ -27,7 +27,7 @@ export const STRING_FUNCTIONS: readonly Builtin[] = [
   textFunction('lower case', 'string', (text) => text.toLowerCase()),
   textFunction('trim', 'string', trim),
   builtin('is blank', ['string'], ([text]) => (typeof text === 'string' ? !NOT_BLANK.test(text) : undefined)),
-  builtin('uuid', [], (_, { runtime }) => uuidVersion7(runtime)),
+  builtin('uuid', [], (_, state) => uuidVersion7(state)),
   matchFunction('substring before', (text, match) => {
     const index = indexOf(text, match);
     return index > 0 ? text.slice(0, index) : '';

@@ -62,8 +62,11 @@ function compileQualifiedName(name: string, nodes: readonly ChainStep[], steps: 
   };
 }
 
-export function compileFilter(filter: Node, compile: Compile): Step {
-  const select = compileSelection(filter, compile);
+/** Returns the ascending positions of the items for which a filter has to be evaluated. */
+export type Positions = (list: FeelList, scope: Scope) => Iterable<number>;
+
+export function compileFilter(filter: Node, compile: Compile, positions?: Positions): Step {
+  const select = compileSelection(filter, compile, positions);
   return (value, scope) => {
     return isList(value) ? select(value, scope) : expectedList(value, scope.state);
   };
@@ -77,14 +80,14 @@ export function expectedList(found: FeelValue, state: EvaluationState): null {
 
 type Selection = (list: FeelList, scope: Scope) => FeelValue;
 
-function compileSelection(filter: Node, compile: Compile): Selection {
+function compileSelection(filter: Node, compile: Compile, positions: Positions | undefined): Selection {
   if (filter.kind === 'literal') {
     const { value } = filter;
     if (isNumber(value)) return (list) => itemAt(list, value);
     return (list, scope) => filterItems(value === true ? list : [], scope, () => true);
   }
   const evaluate = compile(filter);
-  const perItem: Selection = (list, scope) => filterItems(list, scope, evaluate);
+  const perItem: Selection = (list, scope) => filterItems(list, scope, evaluate, positions?.(list, scope));
   if (readsItemsOnly(filter)) return perItem;
   // The expression in brackets may be an index, as in `list[n]`, so it is first evaluated once without an item. Warnings from
   // that evaluation are reported too.
@@ -107,10 +110,16 @@ function itemAt(list: FeelList, index: FeelNumber): FeelValue {
 }
 
 /** Filters a list. If the filter yields a number for the first item, that number is used as an index instead. */
-function filterItems(list: FeelList, scope: Scope, evaluate: Evaluator): FeelValue {
-  scope.state.spend(list.length);
+function filterItems(
+  list: FeelList,
+  scope: Scope,
+  evaluate: Evaluator,
+  positions: Iterable<number> = list.keys(),
+): FeelValue {
   const kept: FeelValue[] = [];
-  for (const [position, item] of list.entries()) {
+  for (const position of positions) {
+    spend(1);
+    const item = list[position] ?? null;
     const result = evaluate(new ItemScope(scope, item));
     if (result === true) kept.push(item);
     else if (position > 0) continue;

@@ -1,5 +1,6 @@
 /** Compiles list and context literals. If an item or entry fails, the whole literal fails. */
 import type { ContextNode, ListNode } from '../ast.js';
+import { EFFECTS } from '../effects.js';
 import { chargeList } from '../meter.js';
 import { EntryScope } from '../scope.js';
 import { MapContext } from '../values/context.js';
@@ -27,13 +28,16 @@ export function compileList(node: ListNode, compile: Compile): Evaluator {
  */
 export function compileContext(node: ContextNode, compile: Compile): Evaluator {
   const entries = node.entries.map(({ key, value }) => ({ key, evaluate: compile(value) }));
+  const positions = new Map(entries.map(({ key }, position) => [key, position]));
   return (outer) => {
-    const scope = new EntryScope(outer);
+    EFFECTS.identities++;
+    const scope = new EntryScope(outer, positions);
     for (const { key, evaluate } of entries) {
       const value = evaluate(scope);
       if (value instanceof FeelError) return value;
       if (value instanceof FeelFunction) scope.define(key, value);
       else scope.values.set(key, value);
+      scope.position++;
     }
     return new MapContext(scope.values, 'itself', scope.functions);
   };

@@ -17,10 +17,6 @@ import { compileInput, compileVariable } from './variable.js';
 import { compileIn, compileRangeTest, compileTest } from './unary-tests.js';
 import type { Compile, Evaluator } from './evaluator.js';
 
-export function compileNode(node: Node): Evaluator {
-  return chargedNode(compileKind(node, compileNode));
-}
-
 /**
  * Wraps an evaluator so that its work counts against the evaluation's budget. If the result is a simple value, such as a number,
  * it cannot refer to any intermediate value. FEEL has no side effects, so those values are then garbage, and their memory is

@@ -1,6 +1,7 @@
 /** Compiles `function(a, b) …` to a closure over the scope in which it is defined. */
 import type { FunctionNode } from '../ast.js';
 import { BYTES, STEPS } from '../costs.js';
+import { EFFECTS } from '../effects.js';
 import { hold, spend } from '../meter.js';
 import { VariablesScope } from '../scope.js';
 import { AssertionError, FeelError } from '../values/error.js';
@@ -18,6 +19,9 @@ export class ExternalFunctionDisabled extends Error {
   }
 }
 
+/** A function that an expression has defined. Unlike the host's functions, it counts its own effects. */
+export class Closure extends FeelFunction {}
+
 export function compileFunction(node: FunctionNode, compile: Compile): Evaluator {
   const { parameters } = node;
   if (node.body === 'external') throw new ExternalFunctionDisabled();
@@ -26,7 +30,8 @@ export function compileFunction(node: FunctionNode, compile: Compile): Evaluator
     // Charge for the scopes that the closure keeps alive.
     spend(STEPS.context);
     hold(2 * BYTES.context);
-    return new FeelFunction({
+    EFFECTS.identities++;
+    return new Closure({
       parameters,
       invoke: (args) => {
         const result = body(new VariablesScope(scope, parameters, args));

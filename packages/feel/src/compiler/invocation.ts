@@ -5,6 +5,7 @@
 import type { Arguments, CallNode, MethodCallNode } from '../ast.js';
 import { findBuiltin } from '../builtins/registry.js';
 import { BYTES, STEPS } from '../costs.js';
+import { EFFECTS } from '../effects.js';
 import type { EvaluationState } from '../evaluation.js';
 import { FatalFailure } from '../failures.js';
 import { hold, spend } from '../meter.js';
@@ -21,6 +22,7 @@ import { listingOrder } from '../values/listing-order.js';
 import { textOf } from '../values/text.js';
 import type { WarningType } from '../warnings.js';
 import type { Compile, Evaluator } from './evaluator.js';
+import { Closure } from './function-definition.js';
 import { compileRangeValue } from './range-value.js';
 
 interface CompiledArguments {
@@ -39,7 +41,7 @@ export function compileCall(
   const fits = acceptsArguments(node.arguments);
   const builtin = find(name, fits);
   return (scope) => {
-    const target = scope.findFunction(name, fits) ?? builtin;
+    const target = notingEffects(scope.findFunction(name, fits)) ?? builtin;
     return target === undefined ? noFunction(name, args, scope.state) : invoke(name, target, args, scope);
   };
 }
@@ -54,10 +56,16 @@ export function compileMethodCall(node: MethodCallNode, compile: Compile): Evalu
     if (!(owner instanceof FeelContext)) {
       return fail('INVALID_TYPE', `Expected context but found '${textOf(owner)}'`, scope.state);
     }
-    const target = owner.functions(name).find(fits);
+    const target = notingEffects(owner.functions(name).find(fits));
     if (target === undefined) return fail('NO_FUNCTION_FOUND', noFunctionText(name, args), scope.state);
     return invoke(name, target, args, scope);
   };
+}
+
+/** A function of the host may do anything, so the results of its calls are never reused. */
+function notingEffects(target: FeelFunctionDefinition | undefined): FeelFunctionDefinition | undefined {
+  if (target !== undefined && !(target instanceof Closure)) EFFECTS.unrepeatable++;
+  return target;
 }
 
 function fail(type: WarningType, message: string, state: EvaluationState): never {

@@ -1,6 +1,7 @@
 /** A range as an argument of a function. Its bounds must be numbers, or temporals of the same kind. */
 import type { RangeNode } from '../ast.js';
 import { BYTES, STEPS } from '../costs.js';
+import { EFFECTS } from '../effects.js';
 import { chargeString, spend, hold } from '../meter.js';
 import { isTemporal } from '../temporal/temporal.js';
 import { FeelError } from '../values/error.js';
@@ -20,6 +21,7 @@ export function compileRangeValue(node: RangeNode, compile: Compile): Evaluator 
     const to = end(scope);
     if (to instanceof FeelError) return to;
     if (areBounds(from, to)) {
+      EFFECTS.identities++;
       return new FeelRange(
         { value: from, closed: node.start.closed },
         { value: to, closed: node.end.closed },

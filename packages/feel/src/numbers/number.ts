@@ -143,7 +143,7 @@ export function integerText(value: FeelNumber): string | undefined {
 /** The magnitude at which `wholePart` saturates. It is beyond the range of every position, date and duration. */
 const SATURATION = 1e30;
 
-/** Returns the integer part. Unlike `toInt64`, it saturates, so a number that is too large never becomes a valid small one. */
+/** Returns the integer part. It saturates, so a number that is too large never becomes a valid small one. */
 export function wholePart(value: FeelNumber): bigint {
   if (typeof value === 'number') return BigInt(value);
   if (Math.abs(value.toDouble()) > SATURATION) return BigInt(value.sign * SATURATION);
@@ -153,21 +153,6 @@ export function wholePart(value: FeelNumber): bigint {
 /** Works like `wholePart`, but returns a JavaScript number for use as a position, length, scale or exponent. */
 export function toPosition(value: FeelNumber): number {
   return typeof value === 'number' ? value : Number(wholePart(value));
-}
-
-/** The low 32 bits of the whole part, as Java's `intValue()`. */
-export function toInt32(value: FeelNumber): number {
-  if (typeof value === 'number') return value | 0;
-  // Beyond 10^64 all of the low 64 bits are zero.
-  if (value.scale < -64) return 0;
-  return Number(BigInt.asIntN(32, value.withScale(0, 'DOWN').unscaled));
-}
-
-/** The low 64 bits of the whole part, as Java's `longValue()`. */
-export function toInt64(value: FeelNumber): bigint {
-  if (typeof value === 'number') return BigInt(value);
-  if (value.scale < -64) return 0n;
-  return BigInt.asIntN(64, value.withScale(0, 'DOWN').unscaled);
 }
 
 /**

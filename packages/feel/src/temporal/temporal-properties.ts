@@ -56,44 +56,26 @@ const YEARS_MONTHS: Properties<YearsMonthsDuration> = {
   months: (duration) => duration.months,
 };
 
+const PROPERTIES: { readonly [Value in Temporal as Value['kind']]: Properties<Value> } = {
+  date: DATE,
+  'local time': TIME,
+  time: TIME,
+  'local date and time': DATE_TIME,
+  'date and time': DATE_TIME,
+  'days and time duration': DAYS_TIME,
+  'years and months duration': YEARS_MONTHS,
+};
+
 /** Returns a property of a temporal value, or undefined if values of this kind have no such property. */
 export function temporalProperty(value: Temporal, name: string): PropertyValue | undefined {
-  switch (value.kind) {
-    case 'date':
-      return read(DATE, value, name);
-    case 'local time':
-    case 'time':
-      return read(TIME, value, name);
-    case 'local date and time':
-    case 'date and time':
-      return read(DATE_TIME, value, name);
-    case 'days and time duration':
-      return read(DAYS_TIME, value, name);
-    case 'years and months duration':
-      return read(YEARS_MONTHS, value, name);
-  }
+  // The cast is safe, because the type of the table gives each kind the properties of its own values.
+  const properties = PROPERTIES[value.kind] as Properties<Temporal>;
+  return Object.hasOwn(properties, name) ? properties[name]?.(value) : undefined;
 }
 
 /** Returns the property names of a temporal value, in the order in which the warning about an unknown property lists them. */
 export function temporalPropertyNames(value: Temporal): readonly string[] {
-  switch (value.kind) {
-    case 'date':
-      return Object.keys(DATE);
-    case 'local time':
-    case 'time':
-      return Object.keys(TIME);
-    case 'local date and time':
-    case 'date and time':
-      return Object.keys(DATE_TIME);
-    case 'days and time duration':
-      return Object.keys(DAYS_TIME);
-    case 'years and months duration':
-      return Object.keys(YEARS_MONTHS);
-  }
-}
-
-function read<T>(properties: Properties<T>, value: T, name: string): PropertyValue | undefined {
-  return Object.hasOwn(properties, name) ? properties[name]?.(value) : undefined;
+  return Object.keys(PROPERTIES[value.kind]);
 }
 
 function localPart(value: FeelDateTime | FeelLocalDateTime): FeelLocalDateTime {

@@ -1,4 +1,4 @@
-// Evaluates one text in the dialect and in feelin, the FEEL of form-js. The process has to run in UTC at `NOW_MS`.
+// Evaluates one text in the dialect and in feelin 6, the FEEL of form-js 2.0. The process has to run in UTC at `NOW_MS`.
 import { isDeepStrictEqual } from 'node:util';
 import { evaluate, SyntaxError as FeelinSyntaxError, unaryTest } from '@bpmn-io/feelin';
 import { compileFormExpression, compileFormUnaryTests, formValueToJson } from '../../src/forms/index.js';

@@ -33,8 +33,8 @@ it('compares with the copy of feelin that form-js loads', () => {
   expect(here.resolve('@bpmn-io/feelin')).toBe(formJs.resolve('@bpmn-io/feelin'));
 });
 
-it('gives the results of feelin for the values of fields', { timeout: 180_000 }, () => {
-  expect(compare(fieldCases(1, 2_000))).toMatchInlineSnapshot(`
+it('gives the results of feelin for the values of fields', { timeout: 180_000 }, async () => {
+  expect(compare(await fieldCases(1, 2_000))).toMatchInlineSnapshot(`
     {
       "equal": 1981,
       "floating point": 1,
@@ -56,7 +56,7 @@ it('differs from feelin over the FEEL facts only in known ways', { timeout: 180_
   expect(compare(cases)).toMatchInlineSnapshot(`
     {
       "distinct instants": 1,
-      "equal": 12823,
+      "equal": 12826,
       "filters": 47,
       "floating point": 72,
       "functions and ranges are no values": 127,
@@ -73,7 +73,7 @@ it('differs from feelin over the FEEL facts only in known ways', { timeout: 180_
       "patterns": 180,
       "positions": 54,
       "rare escapes": 5,
-      "rare formats": 128,
+      "rare formats": 125,
       "seconds": 2,
       "short lists": 34,
       "sign": 1,

@@ -1,5 +1,5 @@
 // Random expressions over the values that the fields of a form hold, filled in or empty.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Case } from './compare.js';
 
 const oneOf = (...values: unknown[]) => fc.constantFrom(...values);
@@ -92,35 +92,38 @@ const GRAMMAR: Readonly<Record<string, readonly [string, string]>> = {
 };
 
 /** Each case comes with those of its operands before it, so that a difference is found in the smallest expression. */
-export function fieldCases(seed: number, numRuns: number): readonly (readonly Case[])[] {
-  return fc
-    .sample(fc.noBias(fc.tuple(FIELDS, fc.infiniteStream(fc.nat()))), { seed, numRuns })
-    .map(([variables, random]) => {
-      const pick = (choices: readonly string[]): string =>
-        choices[Number(random.next().value) % choices.length] ?? '';
-      const cases: Case[] = [];
-      const expand = (type: string, depth: number): string => {
-        const [plain = '', composed = ''] = GRAMMAR[type] ?? [];
-        if (composed === '') return pick(plain.split('; '));
-        const choices = depth === 0 ? composed : depth < 3 ? pick([plain, composed]) : plain;
-        const text = pick(choices.split(/; |\n +/)).replace(/#(\w+)/g, (_, operand: string) =>
-          expand(operand, depth + 1),
-        );
-        if (choices === plain) return text;
-        cases.push({ text, variables, isCondition: false });
-        if (type === 'boolean') cases.push({ text, variables, isCondition: true });
-        return `(${text})`;
-      };
-      expand(
-        pick([
-          'boolean',
-          'boolean',
-          'boolean',
-          'number',
-          ...Object.keys(GRAMMAR).filter((type) => type !== 'is'),
-        ]),
-        0,
+export async function fieldCases(seed: number, numRuns: number): Promise<readonly (readonly Case[])[]> {
+  return (
+    await fc.sample(fc.noBias(fc.tuple(FIELDS, fc.iterator(fc.nat(), { minLength: Infinity }))), {
+      seed,
+      numRuns,
+    })
+  ).map(([variables, random]) => {
+    const pick = (choices: readonly string[]): string =>
+      choices[Number(random.next().value) % choices.length] ?? '';
+    const cases: Case[] = [];
+    const expand = (type: string, depth: number): string => {
+      const [plain = '', composed = ''] = GRAMMAR[type] ?? [];
+      if (composed === '') return pick(plain.split('; '));
+      const choices = depth === 0 ? composed : depth < 3 ? pick([plain, composed]) : plain;
+      const text = pick(choices.split(/; |\n +/)).replace(/#(\w+)/g, (_, operand: string) =>
+        expand(operand, depth + 1),
       );
-      return cases;
-    });
+      if (choices === plain) return text;
+      cases.push({ text, variables, isCondition: false });
+      if (type === 'boolean') cases.push({ text, variables, isCondition: true });
+      return `(${text})`;
+    };
+    expand(
+      pick([
+        'boolean',
+        'boolean',
+        'boolean',
+        'number',
+        ...Object.keys(GRAMMAR).filter((type) => type !== 'is'),
+      ]),
+      0,
+    );
+    return cases;
+  });
 }

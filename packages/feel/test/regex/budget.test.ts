@@ -11,9 +11,10 @@ tableTest([`matches(${SLOW})`, `replace(${SLOW}, "")`, `split(${SLOW})`, `extrac
   'does not let a loop repeat %s without end',
   (search) => {
     expect(evaluate(search, { steps: 200_000 }).ok).toBe(true);
-    expect(evaluate(`for i in 1..100 return ${search}`, { steps: 200_000 }).failure).toContain(
-      'more steps than its budget',
-    );
+    expect(
+      evaluate(`for i in 1..100 return ${search.replace('!"', '!" + string(i)')}`, { steps: 200_000 })
+        .failure,
+    ).toContain('more steps than its budget');
   },
 );
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { Pattern, PatternSyntaxError, RegexBudgetError, regexReplace } from '../../src/regex/index.js';
@@ -98,7 +98,7 @@ describe('the dialect of java.util.regex', () => {
   propertyTest(
     'never fails in another way, whatever the pattern and the text',
     { quick: 200, full: 2000 },
-    (numRuns) => {
+    async (numRuns) => {
       const part = fc.constantFrom(
         ...[
           'a',
@@ -140,7 +140,7 @@ describe('the dialect of java.util.regex', () => {
           '\ud83d',
         ],
       );
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(part, { maxLength: 12 }), fc.array(part, { maxLength: 8 }), (pattern, text) => {
           try {
             marked(text.join(''), pattern.join(''));
@@ -156,7 +156,7 @@ describe('the dialect of java.util.regex', () => {
   propertyTest(
     'agrees with the host where both dialects mean the same',
     { quick: 200, full: 2000 },
-    (numRuns) => {
+    async (numRuns) => {
       const atom = fc.constantFrom(
         'a',
         'b',
@@ -179,7 +179,7 @@ describe('the dialect of java.util.regex', () => {
       const text = fc
         .array(fc.constantFrom('a', 'b', 'c', '1'), { maxLength: 10 })
         .map((chars) => chars.join(''));
-      fc.assert(
+      await fc.assert(
         fc.property(pattern, text, (source, input) => {
           expect(marked(input, source)).toBe(input.replace(new RegExp(source, 'gu'), '<$&>'));
         }),

@@ -1,13 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import {
-  addTemporal,
-  DaysTimeDuration,
-  parseTemporalLiteral,
-  subtractTemporal,
-  TemporalRangeError,
-  YearsMonthsDuration,
-  type Temporal,
-} from '../../src/temporal/index.js';
+import { DaysTimeDuration, YearsMonthsDuration, type Temporal } from '../../src/temporal/index.js';
+import { parseTemporalLiteral } from '../../src/temporal/parse-temporal-literal.js';
+import { TemporalRangeError } from '../../src/temporal/temporal-range-error.js';
+import { addTemporal, subtractTemporal } from '../../src/temporal/temporal-arithmetic.js';
 
 function value(text: string): Temporal {
   const parsed = parseTemporalLiteral(text);

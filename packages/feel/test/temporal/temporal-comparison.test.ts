@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { compareTemporals, parseTemporalLiteral, temporalsEqual } from '../../src/temporal/index.js';
+import { parseTemporalLiteral } from '../../src/temporal/parse-temporal-literal.js';
+import { compareTemporals, temporalsEqual } from '../../src/temporal/temporal-comparison.js';
 
 function relation(leftText: string, rightText: string): string {
   const [left, right] = [parseTemporalLiteral(leftText), parseTemporalLiteral(rightText)];

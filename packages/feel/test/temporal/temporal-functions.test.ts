@@ -8,7 +8,6 @@ import {
   lastDayOfMonth,
   monthOfYear,
   nowAt,
-  parseDate,
   parseDateTime,
   parseDuration,
   parseTime,
@@ -22,6 +21,7 @@ import {
   DaysTimeDuration,
   type FeelDate,
 } from '../../src/temporal/index.js';
+import { parseDate } from '../../src/temporal/parse-date.js';
 
 function valid<T>(parsed: T | UnparsableText): T {
   if (parsed instanceof UnparsableText) throw new Error(parsed.message);

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { parseTemporalLiteral, temporalProperty, temporalPropertyNames } from '../../src/temporal/index.js';
+import { parseTemporalLiteral } from '../../src/temporal/parse-temporal-literal.js';
+import { temporalProperty, temporalPropertyNames } from '../../src/temporal/temporal-properties.js';
 
 function property(text: string, name: string): unknown {
   const value = parseTemporalLiteral(text);

@@ -1,19 +1,19 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   FeelDate,
-  parseDate,
   parseDateTime,
-  parseDateTimeConstant,
   parseDuration,
-  parseDurationConstant,
-  parseTemporalLiteral,
   parseTime,
-  TemporalRangeError,
   UnparsableText,
-  variableText,
   type Temporal,
 } from '../../src/temporal/index.js';
+import { parseDate } from '../../src/temporal/parse-date.js';
+import { variableText } from '../../src/temporal/temporal.js';
+import { TemporalRangeError } from '../../src/temporal/temporal-range-error.js';
+import { parseTemporalLiteral } from '../../src/temporal/parse-temporal-literal.js';
+import { parseDurationConstant } from '../../src/temporal/parse-duration.js';
+import { parseDateTimeConstant } from '../../src/temporal/parse-date-time.js';
 
 /** `<FEEL text> | <text in a variable>`, or the message. */
 function texts(parsed: Temporal | UnparsableText): string {
@@ -56,8 +56,8 @@ describe('date texts', () => {
     expect(texts(parseDate(text))).toBe(`Failed to parse date from '${text}'`);
   });
 
-  it('writes what it reads, for every date', () => {
-    fc.assert(
+  it('writes what it reads, for every date', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: -3_000_000, max: 3_000_000 }), (epochDay) => {
         const date = FeelDate.ofEpochDay(epochDay);
         const parsed = parseDate(date.feelText().replace('+', ''));

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  addTemporal,
   FeelTime,
   parseDateTime,
   parseDuration,
   parseTime,
   UnparsableText,
 } from '../../src/temporal/index.js';
+import { addTemporal } from '../../src/temporal/temporal-arithmetic.js';
 
 function isoText(text: string): string {
   const parsed = parseDateTime(text);

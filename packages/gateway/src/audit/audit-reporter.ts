@@ -1,6 +1,6 @@
 /**
  * Writes audit entries for actions that leave no command of their own on the log: refused changes, changes of documents, revealed
- * secrets, sign-ins and exports (ADR 127). If no partition accepts an entry, as during a rolling upgrade, the entry goes to the
+ * secrets, sign-ins and exports (ADR 127). If no partition accepts an entry, as during an outage, the entry goes to the
  * server's log instead.
  */
 import {

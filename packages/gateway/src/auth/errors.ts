@@ -1,16 +1,15 @@
 /** The errors of authentication with passwords, signing keys, sessions and stored identity data (spec 32 §2). */
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { permissionDenied, unauthenticated, unavailable } from '../errors.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 
 export function credentialsMissing(): GrpcError {
-  return unauthenticated(
-    'Expected a username and a password in the header [authorization], with the scheme Basic',
-  );
+  return unauthenticated(errorMessageOf('CREDENTIALS_MISSING'));
 }
 
 /** The error for a failed password check. It does not reveal whether the username or the password is wrong. */
 export function credentialsInvalid(): GrpcError {
-  return unauthenticated('The username or the password is wrong');
+  return unauthenticated(errorMessageOf('CREDENTIALS_INVALID'));
 }
 
 export function tokenNamesNobody(claims: readonly string[]): GrpcError {
@@ -34,9 +33,7 @@ export class TooManyAttemptsError extends GrpcError {
 }
 
 export function identityUnavailable(): GrpcError {
-  return unavailable(
-    'The gateway cannot read users and permissions from partition 1 at present. Please try again later.',
-  );
+  return unavailable(errorMessageOf('IDENTITY_UNAVAILABLE'));
 }
 
 /**
@@ -58,9 +55,7 @@ export function sessionEnded(): GrpcError {
 }
 
 export function signOutsUnavailable(): GrpcError {
-  return unavailable(
-    'The session cannot be checked, because partition 1 does not respond. Please try again later.',
-  );
+  return unavailable(errorMessageOf('SIGN_OUTS_UNAVAILABLE'));
 }
 
 export function accessRevoked(): GrpcError {

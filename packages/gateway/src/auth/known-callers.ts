@@ -106,7 +106,8 @@ export class KnownCallers {
     const { data } = this.directory;
     if (data === undefined) throw identityUnavailable();
     if (this.#version?.data !== data) {
-      const users = new Map(data.users.map((user) => [user.username, user]));
+      const earlier = this.#version?.data.users === data.users ? this.#version.users : undefined;
+      const users = earlier ?? new Map(data.users.map((user) => [user.username, user]));
       this.#version = { data, users, callers: new WeakMap() };
     }
     return this.#version;

@@ -6,17 +6,10 @@
  *  1. A session is accepted only if partition 1 has confirmed it, now or within `MAX_IDENTITY_AGE_MS` during a failover.
  *  2. A sign-out holds at this gateway at once. If it cannot be stored yet, it is sent again until it is.
  */
-import { IDENTITY_PARTITION_ID } from '@grevy/identity';
-import {
-  type Bus,
-  type CommandOutcome,
-  DEFAULT_TENANT_ID,
-  NO_KEY,
-  type Runtime,
-  type Timer,
-} from '@grevy/protocol';
+import { type Bus, type CommandOutcome, type Runtime, type Timer } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
 import type { GrpcError } from '../grpc/status.js';
+import { IDENTITY_ENVELOPE } from '../identity/identity-envelope.js';
 import {
   IDENTITY_POLL_MS,
   IDENTITY_REQUEST_TIMEOUT_MS,
@@ -133,13 +126,8 @@ export class SignOuts {
   }
 
   #send(intent: 'CREATE' | 'QUERY', sessionId: string, expiresAt: number): Promise<CommandOutcome> {
-    const envelope = {
-      partitionId: IDENTITY_PARTITION_ID,
-      key: NO_KEY,
-      authorizedTenants: [DEFAULT_TENANT_ID],
-    };
     return this.bus.send<'SIGN_OUT'>(
-      { valueType: 'SIGN_OUT', intent, value: { sessionId, expiresAt }, ...envelope },
+      { valueType: 'SIGN_OUT', intent, value: { sessionId, expiresAt }, ...IDENTITY_ENVELOPE },
       IDENTITY_REQUEST_TIMEOUT_MS,
     );
   }

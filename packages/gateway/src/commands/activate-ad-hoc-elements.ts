@@ -26,7 +26,6 @@ export const activateAdHocElements: UnaryCommand<ActivateAdHocElements> = {
       {
         valueType: 'AD_HOC_SUB_PROCESS_INSTRUCTION',
         intent: 'ACTIVATE',
-        keyOfRecord: 'entity',
         valueFor: (adHocSubProcessInstanceKey) =>
           VALUE_TYPES.AD_HOC_SUB_PROCESS_INSTRUCTION.value.create({
             adHocSubProcessInstanceKey,

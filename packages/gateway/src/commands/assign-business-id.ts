@@ -15,7 +15,6 @@ export const assignBusinessId: UnaryCommand<AssignBusinessId> = {
       {
         valueType: 'PROCESS_INSTANCE_BUSINESS_ID',
         intent: 'ASSIGN',
-        keyOfRecord: 'entity',
         valueFor: () => VALUE_TYPES.PROCESS_INSTANCE_BUSINESS_ID.value.create({ businessId }),
         unknownKey: (key) =>
           `Expected to assign a business id to process instance '${key}', but no such process instance was found`,

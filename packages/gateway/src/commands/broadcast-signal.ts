@@ -1,16 +1,10 @@
 /** Broadcasts a signal to its subscriptions on all partitions. */
-import {
-  type AnyPermission,
-  isPermittedAnywhere,
-  type Key,
-  NO_KEY,
-  perResource,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { type AnyPermission, isPermittedAnywhere, type Key, perResource } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface BroadcastSignal {
   readonly signalName: string;
@@ -37,12 +31,12 @@ export const broadcastSignal: UnaryCommand<
     // would accept any caller. So the gateway itself rejects a caller who has the permission for no process at all.
     if (!RECEIVING.some((each) => isPermittedAnywhere(caller.access.permissions, each)))
       authorize(caller.access, RECEIVING);
-    const value = VALUE_TYPES.SIGNAL.value.create({ signalName: request.signalName, variables, tenantId });
-    const { key } = await commands.sendTo(
-      await commands.nextPartition(caller),
-      { valueType: 'SIGNAL', intent: 'BROADCAST', key: NO_KEY, value },
-      caller,
-    );
+    const command = newCommand('SIGNAL', 'BROADCAST', {
+      signalName: request.signalName,
+      variables,
+      tenantId,
+    });
+    const { key } = await commands.sendTo(await commands.nextPartition(caller), command, caller);
     return { key, tenantId };
   },
 };

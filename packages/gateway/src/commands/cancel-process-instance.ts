@@ -15,7 +15,6 @@ export const cancelProcessInstance: UnaryCommand<CancelProcessInstance> = {
       {
         valueType: 'PROCESS_INSTANCE',
         intent: 'CANCEL',
-        keyOfRecord: 'entity',
         operationReference,
         // The command's value omits `processInstanceKey`. The engine's ban check reads that field, so omitting it lets a banned
         // instance be canceled too (spec 10 §1.5.4).

@@ -16,7 +16,7 @@ import {
   missingPermission,
   secretNamesIn,
 } from '@grevy/protocol';
-import type { Caller } from '../caller.js';
+import { withAccess } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
 import { ForeignTenantError, invalidArgument, permissionDenied } from '../errors.js';
 import type { IdentityDirectory } from '../identity/identity-directory.js';
@@ -72,7 +72,9 @@ export const changeClusterVariable: UnaryCommand<ChangeClusterVariable, ValueOf<
     });
     rejectMaskedPlaceholder([[name, variable.value]], caller.access, settings);
     const command = { valueType: 'CLUSTER_VARIABLE', intent, key: NO_KEY, value: variable } as const;
-    const sender = tenantId === undefined ? caller : narrowedCaller(caller, tenantId);
+    // A partition accepts a command only for the tenants that the command lists.
+    const sender =
+      tenantId === undefined ? caller : withAccess(caller, narrowedToTenant(caller.access, tenantId));
     return (await commands.sendTo(FIRST_PARTITION, command, sender)).value;
   },
 };
@@ -82,20 +84,6 @@ async function isTenantOf(access: Access, tenantId: string, identity: IdentityDi
   if (access.tenants.kind === 'listed' || tenantId === DEFAULT_TENANT_ID)
     return hasAccessToTenant(access, tenantId);
   return (await identity.current()).tenants.some(({ id }) => id === tenantId);
-}
-
-/**
- * Returns the caller with access to this one tenant, because a partition accepts a command only for the tenants that the command
- * lists.
- */
-function narrowedCaller(caller: Caller, tenantId: string): Caller {
-  return {
-    access: narrowedToTenant(caller.access, tenantId),
-    get gone() {
-      return caller.gone;
-    },
-    answered: (partitionId, position) => caller.answered?.(partitionId, position),
-  };
 }
 
 function contentOf({ intent, value: text, metadata, kind = 'JSON' }: Content, access: Access) {

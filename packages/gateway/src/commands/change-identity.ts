@@ -11,6 +11,7 @@ import {
   type AuthorizationValue,
   type ContainerType,
   formatIdentity,
+  type FormerUse,
   type IdentityChange,
   type IdentityEntity,
   type IdentityValue,
@@ -43,19 +44,31 @@ import { requireStoredUsers } from '../identity/management-rules.js';
 import type { RecordCommand } from '../routing/command-sender.js';
 
 /** A request to create, update or delete an entity. Only the id is required, because a deletion has no other fields. */
-type Change<Entity, Id extends keyof Entity> = { readonly intent: IdentityChange } & Pick<Entity, Id> & {
+type Change<Entity, Id extends keyof Entity> = { readonly intent: IdentityChange } & Expecting &
+  Pick<Entity, Id> & {
     readonly [Name in Exclude<keyof Entity, Id>]?: Entity[Name] | undefined;
   };
 
+interface Expecting {
+  /** Fields of the stored entity as the caller has read them. The change is rejected if one of them differs by now. */
+  readonly expected?: object | undefined;
+}
+
 type Intent = RecordCommand<IdentityValueType>['intent'];
 
-/** Creates, updates or deletes a user. An update keeps the stored password, name or email if the request leaves it blank. */
+/** Creates, updates or deletes a user. An update keeps the stored password, name or email if the request leaves it blank, except for `clearedFields`. */
 export const changeUser: UnaryCommand<
-  Change<InitialUser & { readonly usernameUse: UsernameUse }, 'username'>,
+  Change<
+    InitialUser & {
+      readonly usernameUse: UsernameUse;
+      readonly clearedFields: readonly ('name' | 'email')[];
+    },
+    'username'
+  >,
   Omit<User, 'passwordHash'>
 > = {
   permission: perResource('USER.CREATE', 'USER.UPDATE', 'USER.DELETE'),
-  execute: async ({ intent, password = '', usernameUse, ...user }, caller, services) => {
+  execute: async ({ intent, password = '', usernameUse, expected, ...user }, caller, services) => {
     authorize(caller.access, `USER.${intent}`, user.username);
     requireStoredUsers(services.settings.authentication);
     const hasPassword = intent === 'CREATE' || password.trim() !== '';
@@ -63,7 +76,7 @@ export const changeUser: UnaryCommand<
     const violations = hasPassword ? violationsOfPassword(password, minLength) : [];
     check(intent, userEntity(user, ''), caller, services, violations);
     const entity = userEntity(user, hasPassword ? await services.passwords.hash(password) : '', usernameUse);
-    const stored = await send(intent, entity, caller, services);
+    const stored = await send(intent, entity, caller, services, { expected });
     const { name, email } = 'username' in stored ? stored : { name: '', email: '' };
     return { username: user.username, name, email };
   },
@@ -108,7 +121,10 @@ export const createInitialAdmin: UnaryCommand<InitialUser & { readonly isFromThi
 };
 
 export const changeContainer: UnaryCommand<
-  Change<Container & { readonly containerType: ContainerType }, 'containerType' | 'id'>,
+  Change<
+    Container & { readonly containerType: ContainerType; readonly formerUse: FormerUse },
+    'containerType' | 'id'
+  >,
   void
 > = {
   permission: perResource(
@@ -116,12 +132,16 @@ export const changeContainer: UnaryCommand<
     ...(['ROLE.CREATE', 'ROLE.UPDATE', 'ROLE.DELETE'] as const),
     ...(['TENANT.CREATE', 'TENANT.UPDATE', 'TENANT.DELETE'] as const),
   ),
-  execute: async ({ intent, containerType, id, name = '', description = '' }, caller, services) => {
+  execute: async (
+    { intent, containerType, id, name = '', description = '', formerUse = 'NONE', expected },
+    caller,
+    services,
+  ) => {
     authorize(caller.access, `${containerType}.${intent}`, id);
     if (isDefaultContainer(containerType, id)) throw builtIn(intent, formatIdentity(containerType, id));
     const entity = { type: 'CONTAINER', value: { containerType, id, name, description } } as const;
     check(intent, entity, caller, services);
-    await send(intent, entity, caller, services);
+    await send(intent, entity, caller, services, { formerUse, expected });
   },
 };
 
@@ -137,24 +157,27 @@ export const changeMembership: UnaryCommand<Membership & { readonly intent: 'CRE
       );
     const entity = { type: 'MEMBERSHIP', value } as const;
     check(intent, entity, caller, services);
-    // A user may be added as a member before the user is created. So a user counts as an external member, for which the existence
-    // check is skipped.
-    const isExternal = memberType === 'USER' || isUnstored(memberType, services);
-    await send(intent === 'CREATE' ? 'ADD_ENTITY' : 'REMOVE_ENTITY', entity, caller, services, isExternal);
+    const isExternal = isUnstored(memberType, services);
+    await send(intent === 'CREATE' ? 'ADD_ENTITY' : 'REMOVE_ENTITY', entity, caller, services, {
+      isExternal,
+    });
   },
 };
 
 export const changeMappingRule: UnaryCommand<Change<MappingRule, 'mappingRuleId'>, void> = {
   permission: perResource('MAPPING_RULE.CREATE', 'MAPPING_RULE.UPDATE', 'MAPPING_RULE.DELETE'),
   execute: async (
-    { intent, mappingRuleId, name = '', claimName = '', claimValue = '' },
+    { intent, mappingRuleId, name = '', claimName = '', claimValue = '', expected },
     caller,
     services,
   ) => {
     authorize(caller.access, `MAPPING_RULE.${intent}`, mappingRuleId);
-    const entity = { type: 'MAPPING_RULE', value: { mappingRuleId, name, claimName, claimValue } } as const;
+    const entity = {
+      type: 'MAPPING_RULE',
+      value: { mappingRuleId, name, claimName, claimValue, expected: '' },
+    } as const;
     check(intent, entity, caller, services);
-    await send(intent, entity, caller, services);
+    await send(intent, entity, caller, services, { expected });
   },
 };
 
@@ -163,14 +186,18 @@ export type ChangeAuthorization =
   | ({ readonly intent: 'UPDATE'; readonly authorizationKey: string } & RequestedAuthorization)
   | { readonly intent: 'DELETE'; readonly authorizationKey: string };
 
-export const changeAuthorization: UnaryCommand<ChangeAuthorization, { readonly authorizationKey: string }> = {
+export const changeAuthorization: UnaryCommand<
+  ChangeAuthorization & Expecting,
+  { readonly authorizationKey: string }
+> = {
   permission: perResource('AUTHORIZATION.CREATE', 'AUTHORIZATION.UPDATE', 'AUTHORIZATION.DELETE'),
   execute: async (request, caller, services) => {
-    const { intent } = request;
+    const { intent, expected } = request;
     authorize(caller.access, `AUTHORIZATION.${intent}`);
     const entity = { type: 'AUTHORIZATION', value: authorizationOf(request) } as const;
     check(intent, entity, caller, services);
-    const stored = await send(intent, entity, caller, services, isUnstored(entity.value.ownerType, services));
+    const isExternal = isUnstored(entity.value.ownerType, services);
+    const stored = await send(intent, entity, caller, services, { isExternal, expected });
     return { authorizationKey: keyToText('authorizationKey' in stored ? stored.authorizationKey : NO_KEY) };
   },
 };
@@ -224,9 +251,18 @@ async function send(
   entity: IdentityEntity,
   caller: Caller,
   services: CommandServices,
-  isExternal = false,
+  {
+    isExternal = false,
+    formerUse = 'NONE',
+    expected,
+  }: Expecting & { isExternal?: boolean; formerUse?: FormerUse } = {},
 ): Promise<IdentityValue> {
   const { valueType, value: fields } = recordOfEntity(entity);
-  const value = 'isExternal' in fields ? { ...fields, isExternal } : fields;
+  const value = {
+    ...fields,
+    ...('isExternal' in fields && { isExternal }),
+    ...('formerUse' in fields && { formerUse }),
+    expected: expected === undefined ? '' : JSON.stringify(expected),
+  };
   return (await sendIdentityCommand({ valueType, intent, key: NO_KEY, value }, caller, services)).value;
 }

@@ -8,11 +8,10 @@ import {
   jobPolicyViolation,
   NO_KEY,
   perResource,
-  upgradeNotFinishedMessage,
 } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
 import type { UnaryCommand } from '../command.js';
-import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
+import { invalidArgument } from '../errors.js';
 
 /**
  * A request to change a job policy. Only SET uses the whole definition; the other intents use only the fields that identify the
@@ -21,6 +20,8 @@ import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
 export interface ChangeJobPolicy extends JobPolicyDefinition {
   readonly intent: Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
   readonly tenantId: string;
+  /** The policy as the caller has read it. The change is rejected if its limits differ by now, or its pause if that is given. */
+  readonly expected?: Omit<JobPolicyDefinition, 'jobType' | 'processDefinitionId' | 'elementId'> | undefined;
 }
 
 /**
@@ -36,14 +37,18 @@ export const changeJobPolicy: UnaryCommand<ChangeJobPolicy, JobPolicyValue> = {
     const tenantId = tenants.ofRequest('ChangeJobPolicy', request.tenantId, caller.access);
     const violation = jobPolicyViolation(request);
     if (violation !== undefined) throw invalidArgument(violation);
-    const value = jobPolicyValue(request, tenantId);
+    const value = { ...jobPolicyValue(request, tenantId), expected: expectedOf(request, tenantId) };
     const command = { valueType: 'JOB_POLICY', intent: request.intent, key: NO_KEY, value } as const;
-    try {
-      return (await commands.sendTo(JOB_POLICY_PARTITION_ID, command, caller)).value;
-    } catch (error) {
-      if (error instanceof UpgradeNotFinishedError)
-        throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job policy'));
-      throw error;
-    }
+    return (await commands.sendTo(JOB_POLICY_PARTITION_ID, command, caller)).value;
   },
 };
+
+function expectedOf(
+  { jobType, processDefinitionId, elementId, expected }: ChangeJobPolicy,
+  tenantId: string,
+): string {
+  if (expected === undefined) return '';
+  const read = jobPolicyValue({ ...expected, jobType, processDefinitionId, elementId }, tenantId);
+  // JSON leaves out the undefined fields, which the caller has not read.
+  return JSON.stringify({ ...read, paused: expected.paused, keepsPause: undefined, limitKey: undefined });
+}

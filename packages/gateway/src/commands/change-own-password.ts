@@ -1,6 +1,5 @@
 /** Changes the password of the caller, who has to know the current one and needs no permission (spec 32 §2, ADR 73). */
 import type { User } from '@grevy/identity';
-import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import type { PasswordSignIn } from '../auth/basic-authentication.js';
 import type { Peer } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
@@ -10,6 +9,7 @@ import { sendIdentityCommand } from '../identity/identity-commands.js';
 import { violationsOfPassword } from '../identity/identity-values.js';
 import { MIN_CHOSEN_PASSWORD_LENGTH } from '../limits.js';
 import type { GatewaySettings } from '../settings.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface ChangeOwnPassword {
   readonly currentPassword: string;
@@ -48,12 +48,8 @@ export const changeOwnPassword: UnaryCommand<ChangeOwnPassword, ChangedPassword>
       throw isWrong ? permissionDenied('The current password is wrong.') : error;
     }
     const newHash = await services.passwords.hash(newPassword);
-    const value = VALUE_TYPES.PASSWORD.value.create({ username, checkedHash: before.passwordHash, newHash });
-    await sendIdentityCommand<'PASSWORD'>(
-      { valueType: 'PASSWORD', intent: 'CHANGE', key: NO_KEY, value },
-      caller,
-      services,
-    );
+    const command = newCommand('PASSWORD', 'CHANGE', { username, checkedHash: before.passwordHash, newHash });
+    await sendIdentityCommand<'PASSWORD'>(command, caller, services);
     return { before, after: { ...before, passwordHash: newHash } };
   },
 };

@@ -3,12 +3,13 @@
  * permissions for each resulting change.
  */
 import { type RoleScope, scopesOf } from '@grevy/identity';
-import { NO_KEY, type Permission, VALUE_TYPES } from '@grevy/protocol';
+import type { Permission } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import { isUnstored, requireAllIdentities, sendIdentityCommand } from '../identity/identity-commands.js';
 import type { RequestedReadyRole } from '../identity/identity-settings.js';
 import { violationsOfReadyRole } from '../identity/ready-role-values.js';
+import { newCommand } from '../routing/record-command.js';
 
 export const grantReadyRole = readyRoleCommand('GRANT', 'AUTHORIZATION.CREATE');
 export const revokeReadyRole = readyRoleCommand('REVOKE', 'AUTHORIZATION.DELETE');
@@ -17,7 +18,10 @@ export const revokeReadyRole = readyRoleCommand('REVOKE', 'AUTHORIZATION.DELETE'
 function readyRoleCommand(
   intent: 'GRANT' | 'REVOKE',
   permission: Permission,
-): UnaryCommand<RequestedReadyRole, readonly RoleScope[]> {
+): UnaryCommand<
+  RequestedReadyRole & { readonly confirmedScopes?: readonly RoleScope[] | undefined },
+  readonly RoleScope[]
+> {
   return {
     permission,
     execute: async (request, caller, services) => {
@@ -25,14 +29,14 @@ function readyRoleCommand(
       const violations = [...violationsOfReadyRole(request)];
       if (violations.length > 0) throw invalidArgument(`${violations.join('. ')}.`);
       const { role, ownerType, ownerId } = request;
-      const value = VALUE_TYPES.READY_ROLE.value.create({
+      const command = newCommand('READY_ROLE', intent, {
         role,
         ownerType,
         ownerId,
         scopes: scopesOf(request),
+        confirmedScopes: request.confirmedScopes ?? [],
         isExternal: isUnstored(ownerType, services),
       });
-      const command = { valueType: 'READY_ROLE', intent, key: NO_KEY, value } as const;
       return (await sendIdentityCommand<'READY_ROLE'>(command, caller, services)).value.scopes;
     },
   };

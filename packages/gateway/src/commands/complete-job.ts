@@ -3,19 +3,16 @@ import {
   type Access,
   EMPTY_DOCUMENT,
   type GivenListenerResult,
-  isPermitted,
   type JobResultValue,
   listenerResult,
   NO_JOB_RESULT,
   perResource,
   VALUE_TYPES,
-  withAllPermissions,
 } from '@grevy/protocol';
-import type { Caller } from '../caller.js';
 import type { UnaryCommand } from '../command.js';
-import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
+import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { type JobReport, sendReport } from '../jobs/job-report.js';
+import { type JobReport, leaseFieldsOf } from '../jobs/job-report.js';
 import type { GatewaySettings } from '../settings.js';
 import { type GivenVariables, parseNewVariables } from '../variables.js';
 import { type GivenActivation, parseActivation } from './activate-ad-hoc-elements.js';
@@ -38,10 +35,8 @@ export interface GivenJobResult extends GivenListenerResult {
   readonly isCancelRemainingInstances?: boolean | undefined;
 }
 
-const UPDATE = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
-
 export const completeJob: UnaryCommand<CompleteJob> = {
-  permission: perResource(UPDATE),
+  permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: (request, caller, { commands, jobStreams, reportMasks, settings }) => {
     jobStreams.reported(request.jobKey);
     const variables = parseNewVariables(request.variables, caller.access, settings);
@@ -49,42 +44,25 @@ export const completeJob: UnaryCommand<CompleteJob> = {
     if (request.businessId === '') throw invalidArgument('Expected the business id not to be empty.');
     const { businessId = '' } = request;
     const hasText = variables !== EMPTY_DOCUMENT || result !== NO_JOB_RESULT || businessId !== '';
-    const send = (sender: Caller) =>
-      reportMasks.withMask(request, hasText, sender, (mask) =>
-        sendReport(request, (lease) =>
-          commands.sendByKey(
-            {
-              valueType: 'JOB',
-              intent: 'COMPLETE',
-              keyOfRecord: 'entity',
-              valueFor: () =>
-                VALUE_TYPES.JOB.value.create({
-                  type: request.jobType ?? '',
-                  variables: mask.variables(variables),
-                  ...lease,
-                  result: mask.result(result),
-                  businessId: mask.string(businessId),
-                }),
-              unknownKey: (key) => `Expected to complete job with key '${key}', but no such job was found`,
-            },
-            request.jobKey,
-            sender,
-          ),
-        ),
-      );
-    const { access } = caller;
-    if (access.permissions.kind === 'all' || !isPermitted(access.permissions, UPDATE)) return send(caller);
-    return send(caller).catch((error: unknown) => {
-      if (!(error instanceof UpgradeNotFinishedError)) throw error;
-      // During a rolling upgrade, an older partition cannot check permissions, so the command is resent without them. That is
-      // safe: this caller may complete every job, and an older partition has no native user tasks that would need another
-      // permission.
-      return send({
-        access: withAllPermissions(access),
-        gone: caller.gone,
-        answered: (...at) => caller.answered?.(...at),
-      });
-    });
+    return reportMasks.withMask(request, hasText, caller, (mask) =>
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'COMPLETE',
+          valueFor: () =>
+            VALUE_TYPES.JOB.value.create({
+              type: request.jobType ?? '',
+              variables: mask.variables(variables),
+              ...leaseFieldsOf(request),
+              result: mask.result(result),
+              businessId: mask.string(businessId),
+            }),
+          unknownKey: (key) => `Expected to complete job with key '${key}', but no such job was found`,
+        },
+        request.jobKey,
+        caller,
+      ),
+    );
   },
 };
 

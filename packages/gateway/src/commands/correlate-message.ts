@@ -5,15 +5,14 @@ import {
   keyToText,
   type MessageCorrelationValue,
   NO_INBOUND_EVENT,
-  NO_KEY,
   noSubscriptionReason,
   perResource,
-  VALUE_TYPES,
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { notFound, RejectionError } from '../errors.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface CorrelateMessage {
   readonly name: string;
@@ -40,7 +39,7 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const tenantId = tenants.ofRequest('CorrelateMessage', request.tenantId, caller.access);
     const { name, correlationKey, businessId = '', inbound = NO_INBOUND_EVENT, tool } = request;
-    const value = VALUE_TYPES.MESSAGE_CORRELATION.value.create({
+    const command = newCommand('MESSAGE_CORRELATION', 'CORRELATE', {
       name,
       correlationKey,
       variables,
@@ -49,7 +48,6 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
       inbound,
       ...tool,
     });
-    const command = { valueType: 'MESSAGE_CORRELATION', intent: 'CORRELATE', key: NO_KEY, value } as const;
     const outcome = await commands
       .sendTo(commands.partitionOfMessage(correlationKey), command, caller)
       .catch((error: unknown) => {

@@ -33,6 +33,8 @@ export type BatchOperationPlan = Pick<
   | 'recreatedJobIds'
   | 'replacedFormIds'
   | 'updatedTaskIds'
+  | 'rejectsConflicts'
+  | 'acceptedConflictIds'
   | 'moveInstructions'
   | 'includesCalledInstances'
   | 'skipsListeners'

@@ -10,14 +10,13 @@ import {
   NO_KEY,
   perResource,
   unlimitedPermissions,
-  upgradeNotFinishedMessage,
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
 import { markRepetition } from '@grevy/protocol/idempotency-header';
 import { tokenTimeLeftMs, unlessRevoked } from '../auth/open-calls.js';
 import type { Referenced, UnaryCommand } from '../command.js';
-import { rejected, UpgradeNotFinishedError } from '../errors.js';
+import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { requestHashOf, type ScopedKey, scopedKeyOf } from '../idempotency-keys.js';
 import { MAX_TIMER_MS } from '../limits.js';
@@ -67,9 +66,8 @@ export const createProcessInstance: UnaryCommand<
     if (overload !== undefined) throw overload;
     const variables = parseNewVariables(request.variables, caller.access, settings);
     const creation = creationOf('CREATE', request, variables, [], tenantId, scopedKey);
-    const created = commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
-    if (scopedKey === undefined) return (await created).value;
-    const { key, value } = await created.catch(nameKeyDuringUpgrade);
+    const { key, value } = await commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
+    if (scopedKey === undefined) return value;
     // Detect a repeated request with the same idempotency key. The engine writes no event for such a request, so the key of its
     // response is the process instance key instead of an event key.
     return key === value.processInstanceKey ? markRepetition({ ...value }) : value;
@@ -103,10 +101,7 @@ export const createProcessInstanceWithResult: UnaryCommand<
     const timeoutMs =
       requestedMs > 0 ? Math.min(requestedMs, allowedMs, MAX_TIMER_MS) : settings.requestTimeoutMs;
     const result = commands.create('PROCESS_INSTANCE_RESULT', creation, caller, timeoutMs);
-    const { value } = await unlessRevoked(
-      caller,
-      scopedKey === undefined ? result : result.catch(nameKeyDuringUpgrade),
-    );
+    const { value } = await unlessRevoked(caller, result);
     // A caller who may start the process only through the role `requester` learns that the instance has ended. The instance's
     // variables and business id are removed from the response (ADR 205).
     const unlimited = unlimitedPermissions(caller.access.permissions);
@@ -115,11 +110,6 @@ export const createProcessInstanceWithResult: UnaryCommand<
       : { ...value, variables: EMPTY_DOCUMENT, businessId: '' };
   },
 };
-
-function nameKeyDuringUpgrade(error: unknown): never {
-  if (!(error instanceof UpgradeNotFinishedError)) throw error;
-  throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('An Idempotency-Key'));
-}
 
 /**
  * Builds the command that creates a process instance.

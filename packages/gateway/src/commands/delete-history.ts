@@ -42,7 +42,6 @@ function deletionOf(
         {
           valueType: 'HISTORY_DELETION',
           intent: 'DELETE',
-          keyOfRecord: 'entity',
           operationReference,
           valueFor: (resourceKey) =>
             VALUE_TYPES.HISTORY_DELETION.value.create({ resourceKey, resourceType, tenantId }),

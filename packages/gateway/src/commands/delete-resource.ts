@@ -8,14 +8,12 @@ import {
   perResource,
   scopeOfPermission,
   VALUE_TYPES,
-  type ValueOf,
   withAllPermissions,
   withScopes,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { Caller } from '../caller.js';
 import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
-import { UpgradeNotFinishedError } from '../errors.js';
 import { type GivenKey, givenKeyText } from '../given-key.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import {
@@ -158,16 +156,10 @@ async function forgetDefinition(
   const resourceKey = keyFromText(givenKeyText(givenKey));
   if (resourceKey === undefined) return;
   const value = VALUE_TYPES.HISTORY_DELETION.value.create({ resourceKey, resourceType: 'DEFINITION' });
-  try {
-    await commands.sendToEveryPartition(
-      { valueType: 'HISTORY_DELETION', intent: 'DELETE_DEFINITION', key: NO_KEY, value, operationReference },
-      caller,
-    );
-  } catch (error) {
-    // During a rolling upgrade this command is not available yet. The definition then stays in the read models, marked as
-    // deleted, as it does in the older release.
-    if (!(error instanceof UpgradeNotFinishedError)) throw error;
-  }
+  await commands.sendToEveryPartition(
+    { valueType: 'HISTORY_DELETION', intent: 'DELETE_DEFINITION', key: NO_KEY, value, operationReference },
+    caller,
+  );
 }
 
 async function sendDeletion(
@@ -176,26 +168,11 @@ async function sendDeletion(
   { commands, settings }: CommandServices,
 ): Promise<void> {
   const { mayDrain = settings.drainsOverGrpc, deleteHistory = false } = request;
-  try {
-    await sendCommand(request, { mayDrain, deletesHistory: mayDrain && deleteHistory }, caller, commands);
-  } catch (error) {
-    // Draining is not available during a rolling upgrade, so retry without it.
-    if (!(mayDrain && error instanceof UpgradeNotFinishedError)) throw error;
-    await sendCommand(request, { mayDrain: false, deletesHistory: false }, caller, commands);
-  }
-}
-
-function sendCommand(
-  request: DeleteResource,
-  draining: Pick<ValueOf<'RESOURCE_DELETION'>, 'mayDrain' | 'deletesHistory'>,
-  caller: Caller,
-  commands: CommandServices['commands'],
-): Promise<unknown> {
-  return commands.sendByKey(
+  const draining = { mayDrain, deletesHistory: mayDrain && deleteHistory };
+  await commands.sendByKey(
     {
       valueType: 'RESOURCE_DELETION',
       intent: 'DELETE',
-      keyOfRecord: 'entity',
       operationReference: request.operationReference,
       valueFor: (resourceKey) => VALUE_TYPES.RESOURCE_DELETION.value.create({ resourceKey, ...draining }),
       unknownKey: (key) => `Expected to delete resource but no resource found with key \`${key}\``,

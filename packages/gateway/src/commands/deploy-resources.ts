@@ -1,16 +1,10 @@
 /** Deploys processes, decisions and forms. The command always goes to partition 1, which distributes the resources. */
-import {
-  DEFAULT_TENANT_ID,
-  type DeploymentWarnings,
-  type Key,
-  NO_KEY,
-  VALUE_TYPES,
-  type ValueOf,
-} from '@grevy/protocol';
+import { DEFAULT_TENANT_ID, type DeploymentWarnings, type Key, type ValueOf } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { RejectionError } from '../errors.js';
 import type { ModelFile } from '../model-warnings/model-warnings.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface DeployResources {
   readonly files: readonly ModelFile[];
@@ -33,16 +27,7 @@ export const deployResources: UnaryCommand<DeployResources, Deployed> = {
     if (screening.isOverBudget) throw new RejectionError('CREATE', 'INVALID_ARGUMENT', screening.reason);
     const resources = files.map(({ name, content }) => ({ resourceName: name, resource: content }));
     const { key, value: deployment } = await commands
-      .sendTo(
-        FIRST_PARTITION,
-        {
-          valueType: 'DEPLOYMENT',
-          intent: 'CREATE',
-          key: NO_KEY,
-          value: VALUE_TYPES.DEPLOYMENT.value.create({ resources, tenantId }),
-        },
-        caller,
-      )
+      .sendTo(FIRST_PARTITION, newCommand('DEPLOYMENT', 'CREATE', { resources, tenantId }), caller)
       .catch(async (error: unknown) => {
         if (!(error instanceof RejectionError) || error.rejectionType !== 'INVALID_ARGUMENT') throw error;
         const { reason } = error;

@@ -4,7 +4,6 @@
  */
 import {
   type Access,
-  FEATURE_LEVELS,
   type JsonDocument,
   type JsonText,
   type Key,
@@ -12,7 +11,6 @@ import {
   NO_KEY,
   perResource,
   type RejectionType,
-  upgradeNotFinishedMessage,
   VALUE_TYPES,
   type VariableEdit,
 } from '@grevy/protocol';
@@ -20,9 +18,10 @@ import { canonicalJson } from '@grevy/protocol/canonical-json';
 import { type CorrectionReason, decodeCorrectionReason } from '@grevy/protocol/correction-reason';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
 import { formatCorrectionReason } from '@grevy/protocol/correction-words';
-import type { CommandServices, Referenced, UnaryCommand } from '../command.js';
-import { invalidArgument, RejectionError, UpgradeNotFinishedError } from '../errors.js';
+import type { Referenced, UnaryCommand } from '../command.js';
+import { invalidArgument, RejectionError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
+import type { GatewaySettings } from '../settings.js';
 import { hasMaskedValues, masksForEngine, parseVariables } from '../variables.js';
 
 export interface GivenEdit {
@@ -65,11 +64,9 @@ export class CorrectionError extends RejectionError {
 
 export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, services) => {
-    const { commands, settings } = services;
+  execute: async (request, caller, { commands, settings }) => {
     const variables = parseVariables(request.variables);
-    const edits = editsOf(request.edits, caller.access, services);
-    checkUpgraded(services);
+    const edits = editsOf(request.edits, caller.access, settings);
     const { value } = await commands
       .sendByKey(
         {
@@ -83,7 +80,7 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
               updateSemantics: request.local ? 'LOCAL' : 'PROPAGATE',
               variables,
               keepsMaskedValues: hasMaskedValues(variables, caller.access, settings),
-              maskedVariables: masksOfSender([variables], caller.access, services),
+              maskedVariables: masksOfSender([variables], caller.access, settings),
               edits,
               isForced: request.isForced,
               ifMissing: request.ifMissing,
@@ -107,15 +104,12 @@ export const editVariables: UnaryCommand<EditVariables, CorrectionReport> = {
 export function editsOf(
   edits: readonly GivenEdit[],
   access: Access,
-  services: CommandServices,
+  settings: GatewaySettings,
 ): readonly VariableEdit[] {
-  const { settings } = services;
-  // Brokers before 1.7 do not support edits that only compare a value. Until all brokers are upgraded, such an edit is sent as an
-  // ordinary edit that writes the expected value back.
-  const mayCompare = hasLevel(services, FEATURE_LEVELS.GREVY_1_7);
   return edits.map(({ path, value, expected, scopeKey, comparesOnly }) => {
     const text = canonical(value, path);
-    if (value !== undefined && hasMaskedValues(parseVariables(`{"":${text}}`), access, settings))
+    const isWritten = value !== undefined && !comparesOnly;
+    if (isWritten && hasMaskedValues(parseVariables(`{"":${text}}`), access, settings))
       throw invalidArgument(
         `"(hidden)" in the value for '${path}' stands for a masked value and cannot be stored. Enter the real value, or edit only the fields that change`,
       );
@@ -126,7 +120,7 @@ export function editsOf(
       value: text,
       expected: canonical(expected, path),
       scopeKey: key,
-      comparesOnly: comparesOnly && mayCompare,
+      comparesOnly,
     };
   });
 }
@@ -146,25 +140,11 @@ function canonical(json: string | undefined, path: string): JsonText {
 export function masksOfSender(
   documents: readonly JsonDocument[],
   access: Access,
-  services: CommandServices,
+  settings: GatewaySettings,
 ): readonly string[] {
-  const isKnown = access.maskedVariables.length > 0 && hasLevel(services, FEATURE_LEVELS.GREVY_1_6);
-  return isKnown ? access.maskedVariables : masksForEngine(documents, access, services.settings);
-}
-
-function hasLevel({ bus }: CommandServices, level: number): boolean {
-  return (bus.topology()?.lowerFeatureLevel ?? Infinity) >= level;
-}
-
-/**
- * Throws unless all brokers run 1.6 or later. Normally the feature level is checked when a command is written to the log, but a
- * dry run is not written. The gateway must therefore check it, or a 1.5 leader would get a command that it cannot decode.
- */
-export function checkUpgraded(services: CommandServices): void {
-  if (!hasLevel(services, FEATURE_LEVELS.GREVY_1_6))
-    throw new UpgradeNotFinishedError(
-      upgradeNotFinishedMessage('Editing variables by path, with force or with a preview'),
-    );
+  return access.maskedVariables.length > 0
+    ? access.maskedVariables
+    : masksForEngine(documents, access, settings);
 }
 
 export function readReport(json: string): CorrectionReport {

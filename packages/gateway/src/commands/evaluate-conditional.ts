@@ -1,10 +1,11 @@
 /** Starts a process instance at each conditional start event whose condition the variables meet (spec 30 §3.3). */
-import { type ConditionalEvaluationValue, type Key, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { type ConditionalEvaluationValue, type Key, NO_KEY, perResource } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { parseNewVariables } from '../variables.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface EvaluateConditional {
   /** The process definition to evaluate. If undefined, the latest version of every process is evaluated. */
@@ -37,16 +38,12 @@ export const evaluateConditional: UnaryCommand<EvaluateConditional, ConditionalE
           `'${givenKeyText(givenKey)}', but no such process definition was found`,
       });
     }
-    const { key, value } = await commands.sendTo(
-      await commands.nextPartition(caller),
-      {
-        valueType: 'CONDITIONAL_EVALUATION',
-        intent: 'EVALUATE',
-        key: NO_KEY,
-        value: VALUE_TYPES.CONDITIONAL_EVALUATION.value.create({ processDefinitionKey, variables, tenantId }),
-      },
-      caller,
-    );
+    const command = newCommand('CONDITIONAL_EVALUATION', 'EVALUATE', {
+      processDefinitionKey,
+      variables,
+      tenantId,
+    });
+    const { key, value } = await commands.sendTo(await commands.nextPartition(caller), command, caller);
     return { key, tenantId, processInstances: value.startedProcessInstances };
   },
 };

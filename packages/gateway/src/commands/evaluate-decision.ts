@@ -1,17 +1,11 @@
 /** Evaluates a deployed decision. A failed evaluation is a result, not an error (spec 01 §1.2). */
-import {
-  type DecisionEvaluationValue,
-  type Key,
-  keyToText,
-  NO_KEY,
-  perResource,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { type DecisionEvaluationValue, type Key, keyToText, perResource } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { rejected, RejectionError } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
 import { FIRST_PARTITION } from '../routing/round-robin.js';
 import { parseNewVariables } from '../variables.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface EvaluateDecision {
   /** The decision id; empty if `decisionKey` selects the decision. */
@@ -42,12 +36,12 @@ export const evaluateDecision: UnaryCommand<EvaluateDecision, Evaluated> = {
         reason: `Expected to evaluate decision '${text}', but no decision found for key '${text}'`,
       });
     }
-    const command = {
-      valueType: 'DECISION_EVALUATION',
-      intent: 'EVALUATE',
-      key: NO_KEY,
-      value: VALUE_TYPES.DECISION_EVALUATION.value.create({ decisionId, decisionKey, variables, tenantId }),
-    } as const;
+    const command = newCommand('DECISION_EVALUATION', 'EVALUATE', {
+      decisionId,
+      decisionKey,
+      variables,
+      tenantId,
+    });
     const partitionId = await commands.nextPartition(caller);
     const { key, intent, value } = await commands
       .sendTo(partitionId, command, caller)

@@ -3,7 +3,7 @@ import { EMPTY_DOCUMENT, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import type { GivenKey } from '../given-key.js';
-import { type JobReport, sendReport } from '../jobs/job-report.js';
+import { type JobReport, leaseFieldsOf } from '../jobs/job-report.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface FailJob extends JobReport {
@@ -23,25 +23,22 @@ export const failJob: UnaryCommand<FailJob> = {
     const retryBackoff = saturatedDurationMs(request.retryBackoffMs);
     const hasText = variables !== EMPTY_DOCUMENT || errorMessage !== '';
     return reportMasks.withMask(request, hasText, caller, (mask) =>
-      sendReport(request, (lease) =>
-        commands.sendByKey(
-          {
-            valueType: 'JOB',
-            intent: 'FAIL',
-            keyOfRecord: 'entity',
-            valueFor: () =>
-              VALUE_TYPES.JOB.value.create({
-                retries,
-                retryBackoff,
-                errorMessage: mask.message(errorMessage),
-                variables: mask.variables(variables),
-                ...lease,
-              }),
-            unknownKey: (key) => `Expected to fail job with key '${key}', but no such job was found`,
-          },
-          request.jobKey,
-          caller,
-        ),
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'FAIL',
+          valueFor: () =>
+            VALUE_TYPES.JOB.value.create({
+              retries,
+              retryBackoff,
+              errorMessage: mask.message(errorMessage),
+              variables: mask.variables(variables),
+              ...leaseFieldsOf(request),
+            }),
+          unknownKey: (key) => `Expected to fail job with key '${key}', but no such job was found`,
+        },
+        request.jobKey,
+        caller,
       ),
     );
   },

@@ -7,10 +7,8 @@ import {
   correlationKeyOfEntry,
   IMPORT_PARTITION_ID,
   missingPartitionFinding,
-  NO_KEY,
   partitionOfKey,
   tooLargeFinding,
-  VALUE_TYPES,
   type CommandIntentOf,
   type ImportFinding,
   type ImportValue,
@@ -25,6 +23,7 @@ import { clientGone, RejectionError } from '../errors.js';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import { MAX_IMPORT_COMMANDS_IN_FLIGHT } from '../limits.js';
 import { administratorCommand, requireTenantsOf } from './import-access.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface ImportResult {
   readonly outcome: 'IMPORTED' | 'STORED' | 'UNCHANGED' | 'REJECTED';
@@ -147,13 +146,9 @@ async function send(
   caller: Caller,
   { commands, settings }: CommandServices,
 ): Promise<ImportResult> {
-  const value = VALUE_TYPES.IMPORT.value.create(fields);
+  const command = newCommand('IMPORT', intent, fields);
   try {
-    const response = await commands.sendTo(
-      partitionId,
-      { valueType: 'IMPORT', intent, key: NO_KEY, value },
-      caller,
-    );
+    const response = await commands.sendTo(partitionId, command, caller);
     return { outcome: OUTCOMES[response.intent] ?? 'REJECTED', findings: response.value.findings };
   } catch (error) {
     // A partition refuses a command that exceeds the maximum size of a record batch.

@@ -1,23 +1,19 @@
 /** Imports the history of another installation, with one command per partition (spec 37 §8). A request can safely be repeated. */
 import {
   asItems,
-  FEATURE_LEVELS,
   isDefinitionEntry,
   keyOfHistoryEntry,
   keyToText,
-  NO_KEY,
   partitionOfKey,
   tenantOfHistoryEntry,
-  VALUE_TYPES,
   type HistoryEntry,
 } from '@grevy/protocol';
 import { invalidArgument, unavailable } from '../errors.js';
 import { administratorCommand, requireTenants } from './import-access.js';
+import { newCommand } from '../routing/record-command.js';
 
 export const importHistory = administratorCommand(
-  async (given: readonly HistoryEntry[], caller, { bus, commands, partitions }) => {
-    const isUpgraded = (bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_1;
-    const entries = isUpgraded ? given : given.flatMap(withoutNewTimes);
+  async (entries: readonly HistoryEntry[], caller, { commands, partitions }) => {
     requireTenants(caller, [...new Set(entries.map(tenantOfHistoryEntry))]);
     const ids = partitions.current()?.ids;
     if (ids === undefined)
@@ -31,22 +27,8 @@ export const importHistory = administratorCommand(
     }
     for (const partitionId of ids) {
       const own = entries.filter((entry) => isDefinitionEntry(entry) || partitionOf(entry) === partitionId);
-      const value = VALUE_TYPES.HISTORY.value.create({ entries: asItems(own) });
-      if (own.length > 0)
-        await commands.sendTo(
-          partitionId,
-          { valueType: 'HISTORY', intent: 'IMPORT', key: NO_KEY, value },
-          caller,
-        );
+      const command = newCommand('HISTORY', 'IMPORT', { entries: asItems(own) });
+      if (own.length > 0) await commands.sendTo(partitionId, command, caller);
     }
   },
 );
-
-/**
- * Removes the timestamps that cannot be stored until a rolling upgrade has reached feature level 6. Importing the history again
- * after the upgrade adds them.
- */
-function withoutNewTimes(entry: HistoryEntry): readonly HistoryEntry[] {
-  if (entry.type === 'START') return [];
-  return [entry.type === 'INCIDENT' ? { ...entry, value: { ...entry.value, resolvedMs: 0 } } : entry];
-}

@@ -5,9 +5,7 @@
 import {
   counterOfKey,
   IMPORT_PARTITION_ID,
-  NO_KEY,
   partitionOfKey,
-  VALUE_TYPES,
   type CommandIntentOf,
   type HoldKind,
   type ImportQueryValue,
@@ -21,6 +19,7 @@ import { invalidArgument, rejected, unavailable } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import { HOLD_POLL_MS, HOLD_TIMEOUT_MS, MAX_BUNDLE_ID_LENGTH } from '../limits.js';
 import { administratorCommand, requireTenants } from './import-access.js';
+import { newCommand } from '../routing/record-command.js';
 
 /** The import status of every partition, in partition order. */
 export type ImportStatuses = readonly (PartitionImportStatus & { readonly partitionId: number })[];
@@ -121,14 +120,8 @@ export async function queryPartition(
   caller: Caller,
   { commands }: CommandServices,
 ): Promise<ImportQueryValue> {
-  const value = VALUE_TYPES.IMPORT_QUERY.value.create(fields);
-  return (
-    await commands.sendTo(
-      partitionId,
-      { valueType: 'IMPORT_QUERY', intent: 'QUERY', key: NO_KEY, value },
-      caller,
-    )
-  ).value;
+  const command = newCommand('IMPORT_QUERY', 'QUERY', fields);
+  return (await commands.sendTo(partitionId, command, caller)).value;
 }
 
 /**
@@ -155,13 +148,9 @@ async function takeStep(
   caller: Caller,
   services: CommandServices,
 ): Promise<ImportStatuses> {
-  const value = VALUE_TYPES.IMPORT.value.create(fields);
+  const command = newCommand('IMPORT', intent, fields);
   requireTenants(caller, (await queryPartition(IMPORT_PARTITION_ID, {}, caller, services)).status.tenantIds);
-  await services.commands.sendTo(
-    IMPORT_PARTITION_ID,
-    { valueType: 'IMPORT', intent, key: NO_KEY, value },
-    caller,
-  );
+  await services.commands.sendTo(IMPORT_PARTITION_ID, command, caller);
   const goal = hold === 'NONE' ? 'running again' : 'on hold';
   return pollUntil(goal, caller, services, (all) => all.every((status) => status.hold === hold));
 }

@@ -1,7 +1,15 @@
 /** Migrates a running process instance to another process definition, or checks a migration in a dry run. */
-import { type MigrationReport, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import {
+  type InputOf,
+  keyToText,
+  type MigrationReport,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { conflictRejectionOf } from '@grevy/protocol/migration-conflicts';
 import type { Referenced, UnaryCommand } from '../command.js';
-import { UpgradeNotFinishedError } from '../errors.js';
+import { RejectionError, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { PlaceholderKeys } from '../routing/placeholder-keys.js';
 
@@ -26,25 +34,25 @@ export interface MigrateProcessInstance extends Referenced {
    * The fingerprint that a dry run returned. The engine rejects the migration if the instance has advanced since that dry run.
    */
   readonly fingerprint?: string;
+  /** The ids of the harmful conflicts that do not reject a migration with `mapsEqualIds`. */
+  readonly acceptedConflictIds?: readonly string[];
 }
 
 /**
  * A migration or its dry run. With the option `mapsEqualIds`, the result also lists the element properties that the target model
- * changes, but that keep their old values in the migrated instance (ADR 135).
+ * changes, but that keep their old values in the migrated instance (ADR 135). That option also makes the engine reject a
+ * migration for its harmful conflicts, which a dry run only reports.
  */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
-/**
- * The flags that request optional reports from a migration, with the most recently introduced flag first. During a rolling
- * upgrade, they are dropped in this order until the partition accepts the command.
- */
-const REPORTS = [
-  'reportsImmediateEvents',
-  'reportsTokenConflicts',
-  'reportsKeptProperties',
-  'reportsChangedJobs',
-  'reportsChangedEvents',
-] as const;
+type Options = Partial<InputOf<'PROCESS_INSTANCE_MIGRATION'>>;
+
+/** The flags that request the reports which every broker of 1.7 knows. */
+const REPORTS: Options = {
+  reportsImmediateEvents: true,
+  reportsTokenConflicts: true,
+  reportsKeptProperties: true,
+};
 
 export const migrateProcessInstance: MigrationCommand = migrationCommand('MIGRATE');
 
@@ -58,39 +66,53 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
       const keys = new PlaceholderKeys();
       const targetProcessDefinitionKey = keys.keyOf(request.targetProcessDefinitionKey);
       const { mappingInstructions, mapsEqualIds = false, resubscribedIds = [], operationReference } = request;
-      const send = (reports: readonly (typeof REPORTS)[number][]): Promise<{ value: MigrationReport }> =>
-        commands
-          .sendByKey(
-            {
-              valueType: 'PROCESS_INSTANCE_MIGRATION',
-              intent,
-              keyOfRecord: 'entity',
-              operationReference,
-              valueFor: (processInstanceKey) =>
-                VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
-                  processInstanceKey: intent === 'CHECK' ? NO_KEY : processInstanceKey,
-                  targetProcessDefinitionKey,
-                  mappingInstructions,
-                  mapsEqualIds,
-                  resubscribedIds,
-                  recreatedJobIds: request.recreatedJobIds ?? [],
-                  replacedFormIds: request.replacedFormIds ?? [],
-                  updatedTaskIds: request.updatedTaskIds ?? [],
-                  fingerprint: request.fingerprint ?? '',
-                  ...Object.fromEntries(reports.map((name) => [name, true])),
-                }),
-              unknownKey: (key) =>
-                `Expected to migrate process instance but no process instance found with key '${key}'`,
-            },
-            request.processInstanceKey,
-            caller,
-          )
-          .catch((error: unknown) => {
-            if (reports.length > 0 && error instanceof UpgradeNotFinishedError) return send(reports.slice(1));
-            throw error;
-          });
+      const send = (sent: typeof intent, options: Options) =>
+        commands.sendByKey(
+          {
+            valueType: 'PROCESS_INSTANCE_MIGRATION',
+            intent: sent,
+            operationReference,
+            valueFor: (processInstanceKey) =>
+              VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
+                processInstanceKey: sent === 'CHECK' ? NO_KEY : processInstanceKey,
+                targetProcessDefinitionKey,
+                mappingInstructions,
+                mapsEqualIds,
+                resubscribedIds,
+                recreatedJobIds: request.recreatedJobIds ?? [],
+                replacedFormIds: request.replacedFormIds ?? [],
+                updatedTaskIds: request.updatedTaskIds ?? [],
+                fingerprint: request.fingerprint ?? '',
+                ...options,
+              }),
+            unknownKey: (key) =>
+              `Expected to migrate process instance but no process instance found with key '${key}'`,
+          },
+          request.processInstanceKey,
+          caller,
+        );
+      const { acceptedConflictIds = [] } = request;
+      // Below feature level 13, a command cannot ask for the rejection. The fingerprint then makes the engine migrate the instance
+      // only if it still has the conflicts of the dry run.
+      const sendDuringUpgrade = async (error: unknown) => {
+        if (!(error instanceof UpgradeNotFinishedError)) throw error;
+        const checked = await send('CHECK', REPORTS);
+        if (intent === 'CHECK') return checked;
+        const { tokenConflicts, fingerprint } = checked.value;
+        const reason = conflictRejectionOf(keyToText(checked.key), tokenConflicts, acceptedConflictIds);
+        if (reason !== undefined) throw new RejectionError(intent, 'INVALID_STATE', reason);
+        return send(intent, { ...REPORTS, fingerprint });
+      };
+      const checks = {
+        reportsCompensations: true,
+        rejectsConflicts: intent === 'MIGRATE',
+        acceptedConflictIds,
+      };
       try {
-        return (await send(mapsEqualIds ? REPORTS : [])).value;
+        const response = mapsEqualIds
+          ? send(intent, { ...REPORTS, ...checks }).catch(sendDuringUpgrade)
+          : send(intent, {});
+        return (await response).value;
       } catch (error) {
         throw keys.named(error);
       }

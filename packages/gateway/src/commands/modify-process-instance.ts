@@ -10,6 +10,8 @@ export interface ModifyProcessInstance extends Referenced {
   readonly activateInstructions: readonly ActivateInstruction[];
   readonly terminateInstructions: readonly TerminateInstruction[];
   readonly moveInstructions: readonly MoveInstruction[];
+  /** The newest element instance that the caller has seen. The request is rejected if it would move a newer one. */
+  readonly maxSourceKey?: Key | undefined;
 }
 
 export interface ActivateInstruction {
@@ -63,7 +65,6 @@ export const modifyProcessInstance: UnaryCommand<
       {
         valueType: 'PROCESS_INSTANCE_MODIFICATION',
         intent: 'MODIFY',
-        keyOfRecord: 'entity',
         operationReference: request.operationReference,
         valueFor: (processInstanceKey) =>
           VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
@@ -71,6 +72,7 @@ export const modifyProcessInstance: UnaryCommand<
             activateInstructions,
             terminateInstructions,
             moveInstructions,
+            maxSourceKey: request.maxSourceKey ?? NO_KEY,
           }),
         unknownKey: (key) =>
           `Expected to modify process instance but no process instance found with key '${key}'`,

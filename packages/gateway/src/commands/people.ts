@@ -3,12 +3,13 @@
  * 302).
  */
 import { IDENTITY_PARTITION_ID } from '@grevy/identity';
-import { type InputOf, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
+import { type InputOf, perResource } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, notFound } from '../errors.js';
 import { requireAllIdentities } from '../identity/identity-commands.js';
 import { areUsersStored } from '../identity/management-rules.js';
+import { newCommand } from '../routing/record-command.js';
 
 export const deletePerson = personCommand('DELETE', 'USER.DELETE');
 
@@ -45,8 +46,7 @@ function personCommand(
     execute: async ({ username }, caller, services) => {
       authorize(caller.access, permission, username);
       requireAllIdentities(caller);
-      const value = VALUE_TYPES.PERSON.value.create({ ...(await fieldsOf?.(username, services)), username });
-      const command = { valueType: 'PERSON', intent, key: NO_KEY, value } as const;
+      const command = newCommand('PERSON', intent, { ...(await fieldsOf?.(username, services)), username });
       await services.commands.sendTo(IDENTITY_PARTITION_ID, command, caller);
     },
   };

@@ -1,17 +1,11 @@
 /** Publishes a message on the partition of its correlation key. */
-import {
-  type InboundEventValue,
-  type Key,
-  NO_INBOUND_EVENT,
-  NO_KEY,
-  perResource,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { type InboundEventValue, type Key, NO_INBOUND_EVENT, perResource } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
 import { type GivenVariables, parseNewVariables } from '../variables.js';
 import { authorize } from '../authorize.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface PublishMessage {
   readonly name: string;
@@ -35,7 +29,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
       const tenantId = tenants.ofRequest('PublishMessage', request.tenantId, caller.access);
       const { name, correlationKey, messageId, businessId = '', inbound = NO_INBOUND_EVENT } = request;
       const timeToLive = saturatedDurationMs(request.timeToLiveMs);
-      const value = VALUE_TYPES.MESSAGE.value.create({
+      const command = newCommand('MESSAGE', 'PUBLISH', {
         name,
         correlationKey,
         messageId,
@@ -45,11 +39,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
         businessId,
         inbound,
       });
-      const { key } = await commands.sendTo(
-        commands.partitionOfMessage(correlationKey),
-        { valueType: 'MESSAGE', intent: 'PUBLISH', key: NO_KEY, value },
-        caller,
-      );
+      const { key } = await commands.sendTo(commands.partitionOfMessage(correlationKey), command, caller);
       return { key, tenantId };
     },
   };

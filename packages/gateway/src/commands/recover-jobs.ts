@@ -6,8 +6,8 @@ import {
   FIRST_JOB_RECOVERY_PARTITION_ID,
   isPermittedAnywhere,
   isRepair,
+  type JobRecoveryValue,
   repairingAccess,
-  NO_KEY,
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
@@ -16,6 +16,7 @@ import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
+import { newCommand } from '../routing/record-command.js';
 
 /** Selects among the jobs that the caller may update. An omitted field matches every job. */
 export interface JobFilter {
@@ -27,6 +28,11 @@ export interface JobFilter {
 export interface RetryJobsNow extends JobFilter {
   readonly jobKey?: GivenKey | undefined;
   readonly processInstanceKey?: GivenKey | undefined;
+}
+
+export interface ReleaseJobs extends JobFilter {
+  readonly worker: string;
+  readonly confirmedJobs?: JobRecoveryValue['confirmedJobs'] | undefined;
 }
 
 const PERMISSION = 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE';
@@ -46,7 +52,6 @@ export const retryJobsNow: UnaryCommand<RetryJobsNow, number> = {
       {
         valueType: 'JOB_RECOVERY',
         intent: 'RETRY',
-        keyOfRecord: 'entity',
         valueFor: (key) =>
           VALUE_TYPES.JOB_RECOVERY.value.create(
             jobKey === undefined ? { processInstanceKey: key } : { jobKey: key },
@@ -60,7 +65,7 @@ export const retryJobsNow: UnaryCommand<RetryJobsNow, number> = {
   },
 };
 
-export const releaseJobs: UnaryCommand<JobFilter & { readonly worker: string }, number> = {
+export const releaseJobs: UnaryCommand<ReleaseJobs, number> = {
   permission: perResource(PERMISSION),
   execute: (request, caller, services) => onAllPartitions('RELEASE', request, caller, services),
 };
@@ -71,7 +76,7 @@ export const releaseJobs: UnaryCommand<JobFilter & { readonly worker: string }, 
  */
 async function onAllPartitions(
   intent: 'RETRY' | 'RELEASE',
-  request: JobFilter & { readonly worker?: string },
+  request: Partial<ReleaseJobs>,
   caller: Caller,
   { commands, partitions, tenants }: CommandServices,
 ): Promise<number> {
@@ -84,10 +89,18 @@ async function onAllPartitions(
   if (bpmnProcessId !== '') authorize(access, PERMISSION, bpmnProcessId);
   else if (!isPermittedAnywhere(access.permissions, PERMISSION)) authorize(access, PERMISSION);
   if (tenantId !== '') tenants.ofRequest('RecoverJobs', tenantId, caller.access);
-  const value = VALUE_TYPES.JOB_RECOVERY.value.create({ jobType, bpmnProcessId, tenantId, worker });
+  // The engine takes an empty list for no condition, and would release all jobs.
+  if (request.confirmedJobs?.length === 0) return 0;
+  const { confirmedJobs = [] } = request;
+  const command = newCommand('JOB_RECOVERY', intent, {
+    jobType,
+    bpmnProcessId,
+    tenantId,
+    worker,
+    confirmedJobs,
+  });
   const countOn = async (partitionId: number): Promise<number> =>
-    (await commands.sendTo(partitionId, { valueType: 'JOB_RECOVERY', intent, key: NO_KEY, value }, caller))
-      .value.count;
+    (await commands.sendTo(partitionId, command, caller)).value.count;
   const first = await countOn(FIRST_JOB_RECOVERY_PARTITION_ID);
   const otherIds = partitions.current()?.ids.filter((id) => id !== FIRST_JOB_RECOVERY_PARTITION_ID) ?? [];
   return (await Promise.all(otherIds.map(countOn))).reduce((sum, count) => sum + count, first);

@@ -14,7 +14,6 @@ export const resolveIncident: UnaryCommand<ResolveIncident> = {
       {
         valueType: 'INCIDENT',
         intent: 'RESOLVE',
-        keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.INCIDENT.value.create({}),
         unknownKey: (key) => `Expected to resolve incident with key '${key}', but no such incident was found`,

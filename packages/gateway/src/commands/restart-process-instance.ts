@@ -10,10 +10,10 @@ import {
   perResource,
   type RestartInstruction,
   restartInstruction,
-  VALUE_TYPES,
 } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import type { RestartPlan } from '../restart/plan-restart.js';
+import { newCommand } from '../routing/record-command.js';
 
 export type { RestartPlan };
 
@@ -24,8 +24,6 @@ export interface RestartProcessInstance {
   readonly source: RestartSource;
   readonly plan: RestartPlan;
   readonly isDryRun: boolean;
-  /** Whether every broker knows the fields that 1.7 has added. */
-  readonly isUpgraded: boolean;
 }
 
 export interface Restarted {
@@ -41,7 +39,7 @@ export interface Restarted {
 export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restarted> = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
   execute: async (
-    { sourceKey, processDefinitionKey, tenantId, source, plan, isDryRun, isUpgraded },
+    { sourceKey, processDefinitionKey, tenantId, source, plan, isDryRun },
     caller,
     { commands },
   ) => {
@@ -51,7 +49,8 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
         kind === 'LISTENER_RAN' || kind === 'COMPENSATION_LOST' ? message : [],
       )
       .join(' ');
-    const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({
+    const intent = isDryRun ? 'CHECK' : 'CREATE';
+    const command = newCommand('PROCESS_INSTANCE_CREATION', intent, {
       processDefinitionKey,
       tenantId,
       businessId,
@@ -62,15 +61,15 @@ export const restartProcessInstance: UnaryCommand<RestartProcessInstance, Restar
         sourceKey,
         startedBy,
         repeatedValues,
-        ...(isUpgraded && { notice, reportsConflict: true }),
+        correlationKey: source.messageLock?.correlationKey ?? '',
+        notice,
+        reportsConflict: true,
       }),
       // This idempotency hash depends only on the original instance, so that it is restarted at most once, whoever asks. The hash
       // of a client's idempotency key never contains a space, so the two cannot collide.
       idempotencyHash: `restart ${keyToText(sourceKey)}`,
       requestHash: from,
     });
-    const intent = isDryRun ? 'CHECK' : 'CREATE';
-    const command = { valueType: 'PROCESS_INSTANCE_CREATION', intent, key: NO_KEY, value } as const;
     const response = await commands.create('PROCESS_INSTANCE_CREATION', command, caller);
     const { processInstanceKey, restart } = response.value;
     // The response to a new restart has the key of its log event. A repeated request writes no event, and the engine responds

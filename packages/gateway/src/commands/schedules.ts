@@ -9,13 +9,13 @@ import {
   SCHEDULE_PARTITION_ID,
   type ScheduleEntry,
   type ScheduleValue,
-  upgradeNotFinishedMessage,
   VALUE_TYPES,
 } from '@grevy/protocol';
 import { authorize } from '../authorize.js';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
-import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
+import { invalidArgument } from '../errors.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface ChangeSchedule {
   readonly intent: 'PAUSE' | 'RESUME';
@@ -39,8 +39,7 @@ export const changeSchedule: UnaryCommand<ChangeSchedule, ScheduleValue> = {
       throw invalidArgument(
         'elementId must not be empty. Leave it out to name all schedules of the process.',
       );
-    const value = VALUE_TYPES.SCHEDULE.value.create({ tenantId, bpmnProcessId, elementId });
-    const command = { valueType: 'SCHEDULE', intent, key: NO_KEY, value } as const;
+    const command = newCommand('SCHEDULE', intent, { tenantId, bpmnProcessId, elementId });
     return (await commands.sendTo(SCHEDULE_PARTITION_ID, command, caller)).value;
   },
 };
@@ -55,12 +54,7 @@ export async function listSchedules(
   const entries: ScheduleEntry[] = [];
   let page = VALUE_TYPES.SCHEDULE.value.create({ processDefinitionKey });
   do {
-    const query = {
-      valueType: 'SCHEDULE',
-      intent: 'QUERY',
-      key: NO_KEY,
-      value: { ...page, entries: [] },
-    } as const;
+    const query = newCommand('SCHEDULE', 'QUERY', { ...page, entries: [] });
     page = (await commands.sendTo(SCHEDULE_PARTITION_ID, query, caller)).value;
     entries.push(...page.entries);
   } while (page.cursorKey !== NO_KEY);
@@ -70,27 +64,17 @@ export async function listSchedules(
   );
 }
 
-/**
- * Reads the timers and paused start events of a process, without checking the caller's access.
- * @throws UpgradeNotFinishedError while the partition that holds the schedules is below feature level 9
- */
+/** Reads the timers and paused start events of a process, without checking the caller's access. */
 export async function readScheduleState(
   process: Pick<ScheduleValue, 'tenantId' | 'bpmnProcessId'>,
   caller: Caller,
   { commands }: CommandServices,
 ): Promise<ScheduleState> {
   if (process.bpmnProcessId === '') throw invalidArgument('processDefinitionId must not be empty.');
-  const query = {
-    valueType: 'SCHEDULE',
-    intent: 'QUERY',
-    key: NO_KEY,
-    value: VALUE_TYPES.SCHEDULE.value.create(process),
-  } as const;
+  const query = newCommand('SCHEDULE', 'QUERY', process);
   const { checksum, timers, pausedElementIds, nowMs, timeZone } = (
     await commands.sendTo(SCHEDULE_PARTITION_ID, query, caller)
   ).value;
-  if (timeZone === '')
-    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('The state of a schedule'));
   return {
     checksum: checksum || null,
     timers: timers.map(({ targetElementId, dueDate, repetitions }) => ({

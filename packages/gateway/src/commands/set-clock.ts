@@ -1,15 +1,9 @@
 /** Pins, moves, resets and reads the time of a server whose clock is controlled (spec 30 §11). */
-import {
-  CLOCK_PARTITION,
-  type ClockValue,
-  type CommandIntentOf,
-  MAX_EPOCH_MS,
-  NO_KEY,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { CLOCK_PARTITION, type ClockValue, type CommandIntentOf, MAX_EPOCH_MS } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument, permissionDenied, RejectionError } from '../errors.js';
+import { newCommand } from '../routing/record-command.js';
 
 export interface SetClock {
   /** The time to pin the clock to, in epoch milliseconds. Undefined resets the clock. */
@@ -52,15 +46,13 @@ function send(
   caller: Caller,
   { commands }: CommandServices,
 ) {
-  const value = VALUE_TYPES.CLOCK.value.create(fields);
-  return commands
-    .sendTo(CLOCK_PARTITION, { valueType: 'CLOCK', intent, key: NO_KEY, value }, caller)
-    .catch((error: unknown) => {
-      // The broker rejects the command with INVALID_STATE if its clock is not controlled. The gateway cannot check that setting
-      // itself.
-      const isUncontrolled = error instanceof RejectionError && error.rejectionType === 'INVALID_STATE';
-      throw isUncontrolled ? permissionDenied(error.reason) : error;
-    });
+  const command = newCommand('CLOCK', intent, fields);
+  return commands.sendTo(CLOCK_PARTITION, command, caller).catch((error: unknown) => {
+    // The broker rejects the command with INVALID_STATE if its clock is not controlled. The gateway cannot check that setting
+    // itself.
+    const isUncontrolled = error instanceof RejectionError && error.rejectionType === 'INVALID_STATE';
+    throw isUncontrolled ? permissionDenied(error.reason) : error;
+  });
 }
 
 /** Matches an ISO 8601 duration. Each part may have a sign, because Java writes negative durations as `PT-1H-30M`. */

@@ -23,7 +23,6 @@ function changeSuspension(intent: 'SUSPEND' | 'RESUME'): UnaryCommand<ChangeSusp
         {
           valueType: 'PROCESS_INSTANCE_SUSPENSION',
           intent,
-          keyOfRecord: 'entity',
           operationReference,
           // The command's value omits the process instance key. The engine's handler finds the instance by the command's key, and
           // checks by itself whether the instance is banned (spec 10 §1.5.4).

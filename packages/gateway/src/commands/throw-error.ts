@@ -2,7 +2,7 @@
 import { perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { UnaryCommand } from '../command.js';
 import type { GivenKey } from '../given-key.js';
-import { type JobReport, sendReport } from '../jobs/job-report.js';
+import { type JobReport, leaseFieldsOf } from '../jobs/job-report.js';
 import { parseNewVariables } from '../variables.js';
 
 export interface ThrowError extends JobReport {
@@ -18,25 +18,22 @@ export const throwError: UnaryCommand<ThrowError> = {
     jobStreams.reported(request.jobKey);
     const variables = parseNewVariables(request.variables, caller.access, settings);
     return reportMasks.withMask(request, true, caller, (mask) =>
-      sendReport(request, (lease) =>
-        commands.sendByKey(
-          {
-            valueType: 'JOB',
-            intent: 'THROW_ERROR',
-            keyOfRecord: 'entity',
-            valueFor: () =>
-              VALUE_TYPES.JOB.value.create({
-                errorCode: mask.string(request.errorCode),
-                errorMessage: mask.message(request.errorMessage),
-                variables: mask.variables(variables),
-                ...lease,
-              }),
-            unknownKey: (key) =>
-              `Expected to throw an error for job with key '${key}', but no such job was found`,
-          },
-          request.jobKey,
-          caller,
-        ),
+      commands.sendByKey(
+        {
+          valueType: 'JOB',
+          intent: 'THROW_ERROR',
+          valueFor: () =>
+            VALUE_TYPES.JOB.value.create({
+              errorCode: mask.string(request.errorCode),
+              errorMessage: mask.message(request.errorMessage),
+              variables: mask.variables(variables),
+              ...leaseFieldsOf(request),
+            }),
+          unknownKey: (key) =>
+            `Expected to throw an error for job with key '${key}', but no such job was found`,
+        },
+        request.jobKey,
+        caller,
       ),
     );
   },

@@ -15,7 +15,6 @@ export const updateJobRetries: UnaryCommand<UpdateJobRetries> = {
       {
         valueType: 'JOB',
         intent: 'UPDATE_RETRIES',
-        keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.JOB.value.create({ retries, leaseToken }),
         // Invalid retries are reported even if the job is unknown, because the engine also checks the retries first.

@@ -16,7 +16,6 @@ export const updateJobTimeout: UnaryCommand<UpdateJobTimeout> = {
       {
         valueType: 'JOB',
         intent: 'UPDATE_TIMEOUT',
-        keyOfRecord: 'entity',
         operationReference,
         valueFor: () => VALUE_TYPES.JOB.value.create({ timeout: saturatedDurationMs(timeoutMs), leaseToken }),
         unknownKey: (key) => `Expected to update job deadline with key '${key}', but no such job was found`,

@@ -1,12 +1,10 @@
 /** Changes the retries, the timeout and the priority of a job, all or nothing (spec 30 §11, spec 36 §3). */
 import { type BatchOperationCreationValue, perResource, repairingAccess, VALUE_TYPES } from '@grevy/protocol';
-import type { Caller } from '../caller.js';
+import { type Caller, withAccess } from '../caller.js';
 import type { Leased, Referenced, UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
-import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
+import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
-import { updateJobRetries } from './update-job-retries.js';
-import { updateJobTimeout } from './update-job-timeout.js';
 
 /** The job attributes to change. An undefined attribute keeps its value. */
 export interface JobChangeset {
@@ -17,6 +15,8 @@ export interface JobChangeset {
 
 export interface UpdateJob extends JobChangeset, Referenced, Leased {
   readonly jobKey: GivenKey;
+  /** The priority as the caller has read it. The update is rejected if it has changed since. */
+  readonly expected?: { readonly priority: number } | undefined;
 }
 
 /**
@@ -42,42 +42,25 @@ export function jobChangesOf({
 export const updateJob: UnaryCommand<UpdateJob> = {
   permission: perResource('PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE'),
   execute: async (request, caller, services) => {
-    const { jobKey, retries, timeoutMs, leaseToken = '', operationReference } = request;
+    const { jobKey, leaseToken = '', operationReference } = request;
     const changes = jobChangesOf(request);
-    try {
-      return await services.commands.sendByKey(
-        {
-          valueType: 'JOB',
-          intent: 'UPDATE',
-          keyOfRecord: 'entity',
-          operationReference,
-          valueFor: () => VALUE_TYPES.JOB.value.create({ ...changes, leaseToken }),
-          unknownKey: (key) => `Expected to update job with key '${key}', but no such job was found`,
-        },
-        jobKey,
-        // An update that changes only the retries counts as a repair, which callers with the support role may make too. Other
-        // updates do not count, because they can do harm: a shorter timeout could make the job run twice.
-        changes.changedAttributes.every((name) => name === 'retries') ? repairing(caller) : caller,
-      );
-    } catch (error) {
-      // Older brokers have one command per attribute. Fall back only for a single attribute, because two commands would not be
-      // atomic.
-      if (error instanceof UpgradeNotFinishedError && changes.changedAttributes.length === 1) {
-        if (retries !== undefined) return updateJobRetries.execute({ ...request, retries }, caller, services);
-        if (timeoutMs !== undefined)
-          return updateJobTimeout.execute({ ...request, timeoutMs }, caller, services);
-      }
-      throw error;
-    }
+    const expected = request.expected === undefined ? '' : JSON.stringify(request.expected);
+    return await services.commands.sendByKey(
+      {
+        valueType: 'JOB',
+        intent: 'UPDATE',
+        operationReference,
+        valueFor: () => VALUE_TYPES.JOB.value.create({ ...changes, leaseToken, expected }),
+        unknownKey: (key) => `Expected to update job with key '${key}', but no such job was found`,
+      },
+      jobKey,
+      // An update that changes only the retries counts as a repair, which callers with the support role may make too. Other
+      // updates do not count, because they can do harm: a shorter timeout could make the job run twice.
+      changes.changedAttributes.every((name) => name === 'retries') ? repairing(caller) : caller,
+    );
   },
 };
 
 function repairing(caller: Caller): Caller {
-  return {
-    access: repairingAccess(caller.access),
-    get gone() {
-      return caller.gone;
-    },
-    answered: (...at) => caller.answered?.(...at),
-  };
+  return withAccess(caller, repairingAccess(caller.access));
 }

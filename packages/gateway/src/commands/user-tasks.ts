@@ -1,5 +1,4 @@
 /** Assigns, updates and completes user tasks (spec 31 §4). A command responds only after the task's listeners have completed. */
-import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import {
   ALL_PERMISSIONS,
   EMPTY_DOCUMENT,
@@ -10,20 +9,20 @@ import {
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
-import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
-import type { Caller } from '../caller.js';
+import { type Caller, withAccess } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
-import { invalidArgument, UpgradeNotFinishedError } from '../errors.js';
+import { invalidArgument } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { areUsersStored } from '../identity/management-rules.js';
 import type { GatewaySettings } from '../settings.js';
 import { parseNewVariables, parseVariables } from '../variables.js';
-import { completeJob } from './complete-job.js';
 
 interface UserTaskRequest {
   readonly userTaskKey: GivenKey;
   /** A free-form name for the caller's action. The engine has a default for each command. */
   readonly action?: string | undefined;
+  /** The attributes as the caller has read them. The engine rejects an assignment or an update if one of them has changed since. */
+  readonly expected?: GivenUserTaskAttributes | undefined;
 }
 
 export interface AssignUserTask extends UserTaskRequest {
@@ -39,8 +38,7 @@ export interface UpdateUserTask extends UserTaskRequest {
   readonly changeset: Omit<GivenUserTaskAttributes, 'assignee'>;
 }
 
-export interface AssignUserTaskToGroup {
-  readonly userTaskKey: GivenKey;
+export interface AssignUserTaskToGroup extends Omit<UserTaskRequest, 'action'> {
   readonly groupId: string;
 }
 
@@ -51,6 +49,8 @@ export interface CompleteUserTask extends UserTaskRequest {
    * kept (ADR 139).
    */
   readonly keptValues?: string | undefined;
+  /** A JSON object with the digest of each variable's unmasked value. The engine rejects the completion if one differs. */
+  readonly digests?: string | undefined;
 }
 
 const assign = userTaskCommand(({ assignee, allowOverride }: AssignUserTask) => {
@@ -80,13 +80,7 @@ export const assignUserTask: UnaryCommand<AssignUserTask> = {
       groupsOfAssignee: groupIds,
       ...(tenantIds && { tenantsOfAssignee: tenantIds }),
     };
-    const clerk: Caller = {
-      access: { ...caller.access, permissions: { ...permissions, taskList } },
-      get gone() {
-        return caller.gone;
-      },
-      answered: (...at) => caller.answered?.(...at),
-    };
+    const clerk = withAccess(caller, { ...caller.access, permissions: { ...permissions, taskList } });
     return assign.execute(request, clerk, services);
   },
 };
@@ -133,34 +127,14 @@ export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTas
   };
 });
 
-const complete = userTaskCommand((request: CompleteUserTask, { access }, settings) => {
+export const completeUserTask = userTaskCommand((request: CompleteUserTask, { access }, settings) => {
   const keptValues = parseVariables(request.keptValues ?? '');
   const value =
     keptValues === EMPTY_DOCUMENT
       ? { variables: parseNewVariables(request.variables, access, settings) }
       : { variables: parseVariables(request.variables), keptValues, maskedVariables: access.maskedVariables };
-  return { intent: 'COMPLETE', value };
+  return { intent: 'COMPLETE', value: { ...value, expected: request.digests ?? '' } };
 });
-
-export const completeUserTask: UnaryCommand<CompleteUserTask> = {
-  permission: complete.permission,
-  execute: async (request, caller, services) => {
-    try {
-      return await complete.execute(request, caller, services);
-    } catch (error) {
-      if (!(error instanceof UpgradeNotFinishedError)) throw error;
-      if (request.keptValues !== undefined) {
-        // An older broker does not understand `keptValues`, and would store the placeholders of masked values as real values. If
-        // the variables have no placeholder, it is safe to retry without `keptValues`.
-        if (hasPlaceholder(parseVariables(request.variables))) throw error;
-        return completeUserTask.execute({ ...request, keptValues: undefined }, caller, services);
-      }
-      // While older brokers are running, every user task is a job, so complete it as a job.
-      const job = { jobKey: request.userTaskKey, variables: request.variables, jobType: USER_TASK_JOB_TYPE };
-      return completeJob.execute(job, caller, services);
-    }
-  },
-};
 
 interface TaskCommand {
   readonly intent: 'ASSIGN' | 'CLAIM' | 'UPDATE' | 'COMPLETE';
@@ -177,12 +151,14 @@ function userTaskCommand<Request extends UserTaskRequest>(
       if (request.action === GROUP_ASSIGNMENT_ACTION)
         throw invalidArgument(`The action '${GROUP_ASSIGNMENT_ACTION}' is reserved. Use another word.`);
       const action = value.action ?? request.action ?? '';
+      const { attributes, names } = givenAttributes(request.expected ?? {});
+      const expected = names.length === 0 ? '' : JSON.stringify(attributes, [...names]);
       return commands.sendByKey(
         {
           valueType: 'USER_TASK',
           intent,
-          keyOfRecord: 'entity',
-          valueFor: (userTaskKey) => VALUE_TYPES.USER_TASK.value.create({ ...value, userTaskKey, action }),
+          valueFor: (userTaskKey) =>
+            VALUE_TYPES.USER_TASK.value.create({ expected, ...value, userTaskKey, action }),
           unknownKey: (key) =>
             `Expected to ${intent.toLowerCase()} user task with key '${key}', but no such user task was found`,
         },

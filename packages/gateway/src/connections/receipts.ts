@@ -3,6 +3,7 @@
  * everything before it (RFC 9113 §6.7). Each connection has at most one ping in flight, and messages sent meanwhile share the
  * next. A message counts as lost if the client cancels its call before the next acknowledgement arrives.
  */
+import { getOrCreate } from '@grevy/protocol';
 import type { CallConnection } from '../grpc/call-stream.js';
 
 /**
@@ -32,11 +33,7 @@ export class Receipts {
       receipt(false);
       return;
     }
-    let receipts = this.#connections.get(connection);
-    if (receipts === undefined) {
-      receipts = new ConnectionReceipts(connection);
-      this.#connections.set(connection, receipts);
-    }
+    const receipts = getOrCreate(this.#connections, connection, () => new ConnectionReceipts(connection));
     receipts.ask({ call, receipt, isThrownAway: undefined });
   }
 }

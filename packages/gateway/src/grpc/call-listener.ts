@@ -9,6 +9,7 @@ import { UnreadResponses } from '../connections/unread-responses.js';
 import { methodNotFound } from '../errors.js';
 import type { Http2TransportOptions } from './accepting.js';
 import type { CallStream } from './call-stream.js';
+import { endCallMethod } from './end-call.js';
 import { type CallContext, Http2Call, refuse } from './http2-call.js';
 import { MessageInflation } from './message-inflation.js';
 import { encodingError, refusalOf } from './request-headers.js';
@@ -21,6 +22,7 @@ export function callContext(options: Http2TransportOptions): CallContext {
   return {
     runtime,
     open: new Roster(),
+    byId: new Map(),
     maxMessageSizeBytes,
     requestBytes,
     intake: new RequestIntake(requestBytes, connections.requestReceiveTimeoutMs, logger, runtime),
@@ -35,7 +37,7 @@ export function callListener(
   methods: readonly ServedMethod[],
   context: CallContext,
 ): (stream: CallStream, headers: IncomingHttpHeaders) => void {
-  const methodByPath = new Map(methods.map((method) => [method.path, method]));
+  const methodByPath = new Map([...methods, endCallMethod(context)].map((method) => [method.path, method]));
   return (stream, headers) => {
     const slot = context.intake.slotFor(stream);
     if (slot === undefined) return;

@@ -5,7 +5,7 @@
  * request is not read before the caller is admitted.
  */
 import type { IncomingHttpHeaders } from 'node:http2';
-import type { Runtime, Timer } from '@grevy/protocol';
+import { CALL_ID_HEADER, type Runtime, type Timer } from '@grevy/protocol';
 import { WHOLE_DESCRIPTION_FIELD } from '@grevy/protocol/whole-description';
 import type { ByteBudget, RequestSlot } from '@grevy/runtime/memory';
 import type { Receipts, ReceivingCall } from '../connections/receipts.js';
@@ -14,7 +14,7 @@ import type { Roster } from '../connections/roster.js';
 import { hasProxyHeader, type TrustedProxies } from '../connections/trusted-proxies.js';
 import type { UnreadOfCall, UnreadResponses } from '../connections/unread-responses.js';
 import type { Peer } from '../caller.js';
-import { deadlineExceeded, tooManyRequestBytes } from '../errors.js';
+import { clientGone, deadlineExceeded, tooManyRequestBytes } from '../errors.js';
 import {
   MAX_PROXIED_TRAILER_BYTES,
   MAX_STATUS_HEADER_BYTES,
@@ -33,6 +33,8 @@ export interface CallContext {
   readonly runtime: Runtime;
   /** The calls that have no answer yet. */
   readonly open: Roster<Http2Call>;
+  /** The calls that their clients have given an ID, until their streams close. */
+  readonly byId: Map<string, Http2Call>;
   readonly maxMessageSizeBytes: number;
   readonly requestBytes: ByteBudget;
   readonly intake: RequestIntake;
@@ -96,6 +98,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.#unread = context.unreadResponses.ofCall(stream.connection);
     this.#request = context.intake.begun(stream);
     this.#place = context.open.enter(this);
+    const id = this.header(CALL_ID_HEADER);
+    if (id !== undefined) context.byId.set(id, this);
   }
 
   static serve(
@@ -197,7 +201,7 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
   #startDeadline(): void {
     const timeoutMs = timeoutMsOf(this.headers);
     if (timeoutMs === undefined) return;
-    this.#deadline = this.context.runtime.after(timeoutMs, () => this.#deadlinePassed());
+    this.#deadline = this.context.runtime.after(timeoutMs, () => this.cancel(deadlineExceeded()));
   }
 
   #admit(): void {
@@ -299,10 +303,11 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
     this.#unread.sent(response.length);
   }
 
-  #deadlinePassed(): void {
+  /** Stops the handler. The client still gets the messages that have been sent, and then the status. */
+  cancel(status = clientGone()): void {
     if (!this.#isWritable) return;
     this.#decided('cancelled');
-    this.#sendStatus(deadlineExceeded());
+    this.#sendStatus(status);
   }
 
   #sendStatus(error: GrpcError): void {
@@ -337,6 +342,8 @@ export class Http2Call implements ResponseStream, UnaryCall, CallListener, Recei
 
   closed(): void {
     this.#isClosed = true;
+    const id = this.header(CALL_ID_HEADER);
+    if (id !== undefined) this.context.byId.delete(id);
     this.context.intake.ended(this.#request);
     this.#freeHeldBytes();
     if (!this.#isAdmitting) this.slot.release();

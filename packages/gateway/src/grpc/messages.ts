@@ -1,2 +1,2 @@
-/** The messages and calls of the gateway; they are generated in the protocol package, next to gateway.proto. */
+/** The messages and calls of the gateway; the protocol package derives them from gateway.proto. */
 export * from '@grevy/protocol/gateway-messages/server';

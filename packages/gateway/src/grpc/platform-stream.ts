@@ -15,7 +15,7 @@ import { headerMemoryBytes } from './request-headers.js';
 export class PlatformConnection implements CallConnection {
   constructor(
     readonly session: ServerHttp2Session,
-    private readonly runtime: Runtime,
+    readonly runtime: Runtime,
   ) {}
 
   get isOver(): boolean {
@@ -54,7 +54,7 @@ export class PlatformStream implements CallStream {
    */
   constructor(
     private readonly stream: ServerHttp2Stream,
-    readonly connection: CallConnection,
+    readonly connection: PlatformConnection,
     headerBytes: number,
   ) {
     this.memoryBytes = PLATFORM_CALL_OVERHEAD_BYTES + headerMemoryBytes(headerBytes);
@@ -115,6 +115,8 @@ export class PlatformStream implements CallStream {
 
   /** Closes the stream after the response if the request is incomplete, so that the rest is not read (RFC 9113, section 8.1). */
   #leaveRest(): void {
-    if (!this.stream.readableEnded) this.stream.once('finish', () => this.stream.close());
+    if (this.stream.readableEnded) return;
+    // While `node:http2` is reading, it sends nothing, and a reset would overtake the response.
+    this.stream.once('finish', () => this.connection.runtime.defer(() => this.stream.close()));
   }
 }

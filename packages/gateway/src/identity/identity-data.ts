@@ -27,7 +27,7 @@ export function identityDataOf(entities: readonly IdentityEntity[]): IdentityDat
     mappingRules: [...defaults.mappingRules],
     memberships: [...defaults.memberships],
     authorizations: [...defaults.authorizations],
-    roleAssignments: entities.flatMap((entity) => assignmentOfEntity(entity) ?? []),
+    roleAssignments: entities.map(assignmentOfEntity).filter((each) => each !== undefined),
   };
   for (const { type, value } of entities) {
     if (type === 'USER') data.users.push(value);

@@ -6,9 +6,9 @@ export interface IdentityDirectory {
   /** The identity data; undefined while the gateway has no trustworthy copy. Calls that need the data are then refused. */
   readonly data: IdentityData | undefined;
   /**
-   * Returns the creation key of a stored entity, which distinguishes it from an earlier entity with the same id. Undefined if it
-   * is not stored.
-   * @param id the entity's id as `qualifiedId` returns it
+   * Returns the creation key of a stored user, which distinguishes the user from an earlier one with the same name. Undefined if
+   * the user is not stored.
+   * @param id the user's id as `qualifiedId` returns it
    */
   creationKeyOf(id: string): Key | undefined;
   /** Calls the listener after `data` has been replaced. Returns a function that removes the listener. */

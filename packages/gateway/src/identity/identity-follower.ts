@@ -8,35 +8,33 @@
  * 2. `data` is one complete version, and the partition's leader has confirmed it within the last `MAX_IDENTITY_AGE_MS`.
  * 3. One synchronization runs at a time.
  */
-import { assignmentOfEntity, IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
+import { IDENTITY_PARTITION_ID, type IdentityData } from '@grevy/identity';
 import {
   type Bus,
   type CommandOutcome,
   type CommandRequest,
-  DEFAULT_TENANT_ID,
-  type IdentityEntity,
   idOfEntity,
-  type InputOf,
   type Key,
-  NO_KEY,
   type Runtime,
   type Timer,
-  VALUE_TYPES,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { GrpcError, StatusCode } from '../grpc/status.js';
 import { IDENTITY_POLL_MS, IDENTITY_REQUEST_TIMEOUT_MS, MAX_IDENTITY_AGE_MS } from '../limits.js';
+import { IDENTITY_ENVELOPE } from './identity-envelope.js';
 import type { Logger } from '../logger.js';
-import { IdentityCopy } from './identity-copy.js';
-import { identityDataOf } from './identity-data.js';
+import { IdentityCopy, type IdentityVersion } from './identity-copy.js';
 import type { IdentityDirectory } from './identity-directory.js';
 import type { InitialIdentityData } from './identity-settings.js';
-import { InitialData, labelOf, withoutReadyRoles } from './initial-data.js';
+import { InitialData } from './initial-data.js';
+import { InitialSetup } from './initial-setup.js';
 import type { PasswordHashing } from './passwords.js';
 
 export interface IdentityFollowerOptions {
   readonly bus: Pick<Bus, 'send'>;
   readonly initialData: InitialIdentityData | undefined;
   readonly passwords?: PasswordHashing;
+  readonly maxMessageSizeBytes: number;
   /** How long `current` and `refresh` keep trying. */
   readonly timeoutMs: number;
   readonly runtime: Runtime;
@@ -53,16 +51,14 @@ const RETRY_MS = IDENTITY_POLL_MS / 5;
 export class IdentityFollower implements IdentityDirectory {
   readonly #copy = new IdentityCopy();
   readonly #initialData: InitialData | undefined;
+  readonly #setup: InitialSetup;
   readonly #listeners = new Set<() => void>();
-  #published: { readonly version: string; readonly data: IdentityData } | undefined;
-  /** The keys of the events that created the identity entities, for the version of the data in `#published`. */
-  #creationKeys: ReadonlyMap<string, Key> = new Map();
+  #published: IdentityVersion | undefined;
   #confirmedMs = -Infinity;
   /** The time since which all polls have failed; undefined after a successful poll. */
   #failingSinceMs: number | undefined;
   /** Whether the partition has the initial data, or has rejected it. */
   #initialization: 'due' | 'stored' | 'rejected' = 'due';
-  #hasPostponed = false;
   #running: Promise<unknown> = Promise.resolve();
   #next: Promise<boolean> | undefined;
   #isPolling = false;
@@ -70,6 +66,9 @@ export class IdentityFollower implements IdentityDirectory {
   #isClosed = false;
 
   constructor(private readonly options: IdentityFollowerOptions) {
+    this.#setup = new InitialSetup(options, (value) =>
+      this.#send({ valueType: 'IDENTITY_SETUP', intent: 'APPLY', value }),
+    );
     this.#initialData = options.initialData && new InitialData(options.initialData, options.passwords);
     if (this.#initialData !== undefined) this.#startPolling();
   }
@@ -80,7 +79,7 @@ export class IdentityFollower implements IdentityDirectory {
   }
 
   creationKeyOf(id: string): Key | undefined {
-    return this.#creationKeys.get(id);
+    return this.#published?.creationKeys.get(id);
   }
 
   onChange(listener: () => void): () => void {
@@ -120,10 +119,8 @@ export class IdentityFollower implements IdentityDirectory {
     for (;;) {
       const data = result(await this.#nextSynchronization());
       if (data !== undefined) return data;
-      if (this.#isClosed || runtime.monotonicMs() >= deadlineMs) {
-        const message = `Users, roles and tenants cannot be read, because partition ${IDENTITY_PARTITION_ID} does not respond. Please try again later.`;
-        throw new GrpcError(StatusCode.UNAVAILABLE, message);
-      }
+      if (this.#isClosed || runtime.monotonicMs() >= deadlineMs)
+        throw new GrpcError(StatusCode.UNAVAILABLE, errorMessageOf('IDENTITY_NOT_LOADED'));
       await new Promise<void>((resolve) => runtime.after(RETRY_MS, resolve));
     }
   }
@@ -169,13 +166,11 @@ export class IdentityFollower implements IdentityDirectory {
   async #synchronize(): Promise<boolean> {
     const startedMs = this.options.runtime.monotonicMs();
     if (this.#isClosed || !(await this.#fetch())) return false;
-    const unstored = await this.#initialize();
-    if (unstored === undefined) return false;
+    if (!(await this.#initialize())) return false;
     this.#confirmedMs = startedMs;
-    const version = `${this.#copy.version}/${unstored.length}`;
-    if (version !== this.#published?.version) {
-      this.#creationKeys = this.#copy.creationKeys;
-      this.#published = { version, data: identityDataOf([...this.#copy.entities, ...unstored]) };
+    const { version } = this.#copy;
+    if (version !== this.#published) {
+      this.#published = version;
       this.#notify();
     }
     return true;
@@ -193,99 +188,41 @@ export class IdentityFollower implements IdentityDirectory {
 
   /**
    * Sends the configured initial identity data to partition 1, once after the start and again after a purge.
-   * @returns the initial entities that cannot be stored yet, which the gateway then uses directly. It is undefined if the gateway
-   * must not use its copy of the identity data yet.
+   * @returns false if the gateway must not use its copy of the identity data yet
    */
-  async #initialize(): Promise<readonly IdentityEntity[] | undefined> {
+  async #initialize(): Promise<boolean> {
     const isDue =
       this.#initialization === 'due' || (this.#initialization === 'stored' && this.#copy.isUnwritten);
-    if (this.#initialData === undefined || !isDue) return [];
+    if (this.#initialData === undefined || !isDue) return true;
     const entities = await this.#initialData.entities((id) => this.#copy.has(id));
-    if (entities.length === 0) return [];
-    const entryOf = (entity: IdentityEntity) => ({ entity, creationKey: NO_KEY });
-    const entries = entities.map(entryOf);
-    const { restoreToken } = this.#initialData;
+    if (entities.length === 0) return true;
     if (entities.every((entity) => this.#copy.has(idOfEntity(entity)))) {
       // All entities already exist, so partition 1 only has to record that the initial data was applied. Do not wait for its
       // response, because the partition may be paused.
       this.#initialization = 'stored';
-      void this.#setUp('APPLY', { entries, restoreToken }).then((outcome) => {
-        if (!this.#report(outcome)) this.#initialization = 'due';
+      void this.#setup.apply(entities).then((isApplied) => {
+        if (!isApplied) this.#initialization = 'due';
       });
-      return [];
+      return true;
     }
-    const roles = new Set(entities.map((entity) => assignmentOfEntity(entity)?.role));
-    const newerRoles = { grantsStarter: roles.has('starter'), grantsSupport: roles.has('support') };
-    let outcome = await this.#setUp('APPLY', { entries, restoreToken, ...newerRoles });
-    const isUpgrading = isDuringUpgrade(outcome);
-    if (isUpgrading) {
-      // During a rolling upgrade only the older setup command is available, which would recreate deleted entries. So postpone the
-      // setup if data already exists.
-      if (!this.#copy.isUnwritten) return this.#postpone();
-      const olderEntities = withoutReadyRoles(entities);
-      outcome = await this.#setUp('INITIALIZE', { entries: olderEntities.map(entryOf) });
-      // If even the older setup command is rejected, the brokers are too old to store identity data. So the gateway uses the
-      // entities from the settings directly.
-      if (isDuringUpgrade(outcome)) return olderEntities;
-    }
-    // The setup has failed, for example because partition 1 is paused or out of disk space. Keep using any identity data that is
+    this.#initialization = 'due';
+    // If the setup fails, for example because partition 1 is paused or out of disk space, keep using any identity data that is
     // already stored, so that existing users are not locked out.
-    if (!this.#report(outcome)) return this.#copy.isUnwritten ? undefined : [];
-    const { version } = this.#copy;
-    if (!(await this.#fetch())) return undefined;
-    // If the identity data has a new version but is still empty, the initial data must be stored again. Purging a cluster with
-    // several partitions deletes the identity data twice, and the second deletion may have removed what was just stored.
-    if (this.#copy.isUnwritten && this.#copy.version !== version) return undefined;
-    if (this.#copy.isUnwritten) this.#initialization = 'rejected';
-    else this.#initialization = isUpgrading ? 'due' : 'stored';
-    return [];
-  }
-
-  #postpone(): readonly IdentityEntity[] {
-    const message = 'New entries of the initial identity data are created when every broker is upgraded.';
-    if (!this.#hasPostponed) this.options.logger.info({}, message);
-    this.#hasPostponed = true;
-    return [];
-  }
-
-  #setUp(intent: 'APPLY' | 'INITIALIZE', fields: InputOf<'IDENTITY_SETUP'>): Promise<CommandOutcome> {
-    const value = VALUE_TYPES.IDENTITY_SETUP.value.create(fields);
-    return this.#send({ valueType: 'IDENTITY_SETUP', intent, value });
-  }
-
-  /** Logs what the partition has done with the initial data. Returns false if the command has to be sent again. */
-  #report(outcome: CommandOutcome): boolean {
-    const { logger } = this.options;
-    const problems = problemsOf(outcome);
-    for (const problem of problems ?? []) logger.warn({}, `Initial identity data was not stored: ${problem}`);
-    if (outcome.kind === 'accepted' && outcome.record.valueType === 'IDENTITY_SETUP') {
-      for (const entity of outcome.record.value.entries.flatMap((entry) => entry.entity ?? []))
-        logger.info({}, `Initial identity data was added to the stored data: ${labelOf(entity)}`);
-    }
-    return problems !== undefined;
+    if (!(await this.#setup.apply(entities))) return !this.#copy.isUnwritten;
+    const { generation } = this.#copy.nextQuery;
+    if (!(await this.#fetch())) return false;
+    // In a new generation, the initial data must be stored again. Purging a cluster with several partitions deletes the identity
+    // data twice, and the second deletion may have removed all or some of what was just stored.
+    if (this.#copy.nextQuery.generation !== generation) return !this.#copy.isUnwritten;
+    this.#initialization = this.#copy.isUnwritten ? 'rejected' : 'stored';
+    return true;
   }
 
   #send<V extends 'IDENTITY_QUERY' | 'IDENTITY_SETUP'>(request: Request<V>): Promise<CommandOutcome> {
-    const envelope = {
-      partitionId: IDENTITY_PARTITION_ID,
-      key: NO_KEY,
-      authorizedTenants: [DEFAULT_TENANT_ID],
-    };
-    return this.options.bus.send<V>({ ...request, ...envelope }, IDENTITY_REQUEST_TIMEOUT_MS);
+    return this.options.bus.send<V>({ ...request, ...IDENTITY_ENVELOPE }, IDENTITY_REQUEST_TIMEOUT_MS);
   }
 
   #notify(): void {
     for (const listener of [...this.#listeners]) listener();
   }
-}
-
-function isDuringUpgrade(outcome: CommandOutcome): boolean {
-  return outcome.kind === 'failed' && outcome.code === 'UPGRADE_NOT_FINISHED';
-}
-
-/** Returns the problems that kept initial data from being stored, or undefined if the command has to be sent again. */
-function problemsOf(outcome: CommandOutcome): readonly string[] | undefined {
-  if (outcome.kind === 'rejected') return [`${outcome.rejectionType} ${outcome.reason}`];
-  if (outcome.kind === 'failed') return outcome.code === 'MALFORMED_REQUEST' ? [outcome.message] : undefined;
-  return outcome.record.valueType === 'IDENTITY_SETUP' ? outcome.record.value.problems : [];
 }

@@ -7,11 +7,11 @@ import {
   USER_TASK_PROPERTIES,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { MAX_IDENTITY_TEXT_LENGTH } from '../limits.js';
 import { RESOURCE_TYPES } from './default-roles.js';
 import type { RequestedAuthorization } from './identity-settings.js';
-
-const DEFAULT_ID_PATTERN = '^[a-zA-Z0-9_@.+-]+$';
+import { DEFAULT_ID_PATTERN } from '@grevy/identity/default-identities';
 
 export const CONTAINER_ID_NAMES = { GROUP: 'groupId', ROLE: 'roleId', TENANT: 'tenantId' } as const;
 
@@ -45,8 +45,7 @@ export function* violationsOfNewId(
     yield* violationsOfRequiredText(name, id, MAX_IDENTITY_ID_LENGTH);
   // A URL path cannot contain `.` or `..` as a segment, so such an entity could never be deleted.
   else if (id === '.' || id === '..') yield `The provided ${name} must not be '${id}'`;
-  else if (!compileIdPattern(pattern).test(id))
-    yield `The provided ${name} contains illegal characters. It must match the pattern '${pattern}'`;
+  else if (!compileIdPattern(pattern).test(id)) yield errorMessageOf('ILLEGAL_ID', name, pattern);
 }
 
 function ownIdOf({ type, value }: IdentityEntity): readonly [name: string, id: string] | undefined {

@@ -1,10 +1,8 @@
 /** Converts the initial identity data in the settings into entities (spec 32 §3.2). */
 import {
   assignmentOfEntity,
-  authorizationsOfAssignment,
   entityOfAssignment,
   formatScopes,
-  mergedAuthorizations,
   scopesOf,
   type Container,
   isDefaultContainer,
@@ -29,10 +27,6 @@ export class InitialData {
     private readonly passwords: PasswordHashing = SCRYPT,
   ) {}
 
-  get restoreToken(): string {
-    return this.data.restoreToken ?? '';
-  }
-
   /**
    * Returns the initial entities, with containers before their members. Users that already exist get no password hash, because
    * hashing is slow.
@@ -54,24 +48,6 @@ export class InitialData {
     );
     return [...users, ...entitiesBesidesUsers(this.data), ...assignments];
   }
-}
-
-/**
- * Replaces each grant of a ready role (a predefined set of permissions) by its authorizations, for older brokers that do not know
- * ready roles.
- */
-export function withoutReadyRoles(entities: readonly IdentityEntity[]): readonly IdentityEntity[] {
-  const authorizations = entities.flatMap((entity) => {
-    if (entity.type !== 'AUTHORIZATION') return [];
-    const assignment = assignmentOfEntity(entity);
-    return assignment === undefined ? entity.value : authorizationsOfAssignment(assignment);
-  });
-  return [
-    ...entities.filter(({ type }) => type !== 'AUTHORIZATION'),
-    ...[...mergedAuthorizations(authorizations).values()].map(
-      (value) => ({ type: 'AUTHORIZATION', value }) as const,
-    ),
-  ];
 }
 
 /** Returns the validation errors of the initial data. No message contains a password. */
@@ -108,11 +84,19 @@ export function labelOf(entity: IdentityEntity): string {
 }
 
 export function userEntity(
-  { username, name = '', email = '' }: Omit<InitialUser, 'password'>,
+  {
+    username,
+    name = '',
+    email = '',
+    clearedFields = [],
+  }: Omit<InitialUser, 'password'> & { readonly clearedFields?: readonly string[] | undefined },
   passwordHash: string,
   usernameUse: UsernameUse = 'NONE',
 ): IdentityEntity {
-  return { type: 'USER', value: { username, name, email, passwordHash, usernameUse } };
+  return {
+    type: 'USER',
+    value: { username, name, email, passwordHash, usernameUse, clearedFields, expected: '' },
+  };
 }
 
 function entitiesBesidesUsers(data: InitialIdentityData): readonly IdentityEntity[] {
@@ -121,7 +105,7 @@ function entitiesBesidesUsers(data: InitialIdentityData): readonly IdentityEntit
     ...containerEntities('GROUP', data.groups),
     ...containerEntities('ROLE', data.roles),
     ...containerEntities('TENANT', data.tenants),
-    ...mappingRules.map((value) => ({ type: 'MAPPING_RULE', value }) as const),
+    ...mappingRules.map((value) => ({ type: 'MAPPING_RULE', value: { ...value, expected: '' } }) as const),
     ...memberships.map((value) => ({ type: 'MEMBERSHIP', value }) as const),
     ...authorizations.map((each) => ({ type: 'AUTHORIZATION', value: authorizationValueOf(each) }) as const),
   ];

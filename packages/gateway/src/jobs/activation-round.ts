@@ -8,14 +8,14 @@ import {
   type Bus,
   type CommandOutcome,
   type CommandRequest,
+  FEATURE_LEVELS,
   NO_KEY,
-  upgradeNotFinishedMessage,
   VALUE_TYPES,
   type ValueOf,
   UNDELIVERED_JOB_MESSAGES,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { CLIENT_GONE, rejected, UpgradeNotFinishedError } from '../errors.js';
+import { CLIENT_GONE, rejected } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import { MAX_REPEATS_FOR_SECRETS, MIN_LONG_POLL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
@@ -55,8 +55,6 @@ interface Round {
   hasDelivered: boolean;
   isExhausted: boolean;
 }
-
-type LastAttemptMode = ValueOf<'JOB_BATCH'>['lastAttempts'];
 
 export class ActivationRounds {
   readonly #addTraceContext: AddTraceContext;
@@ -126,16 +124,18 @@ export class ActivationRounds {
     const { poll, locations } = round;
     while (!poll.client.gone) {
       const skipsLastAttempts = round.holdAlone === undefined;
-      const outcome = await this.#activate(
-        poll.request,
-        partitionId,
-        round.remaining,
-        skipsLastAttempts ? 'SKIPPED' : 'ALONE',
+      const outcome = await this.bus.send(
+        activation(poll.request, partitionId, round.remaining, {
+          lastAttempts: skipsLastAttempts ? 'SKIPPED' : 'ALONE',
+          reportsDrained: (this.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_2_0,
+        }),
+        this.settings.requestTimeoutMs,
       );
       if (outcome.kind !== 'accepted') return this.#failedAt(partitionId, round, outcome);
       if (outcome.record.valueType !== 'JOB_BATCH') return undefined;
       const batch = outcome.record.value;
-      const mayHaveMore = batch.truncated || batch.isLastAttempt || batch.jobs.length >= round.remaining;
+      const isCut = batch.truncated || batch.isLastAttempt || batch.jobs.length >= round.remaining;
+      const mayHaveMore = isCut && !batch.isDrained;
       locations.activated(partitionId, { hasJobs: batch.jobs.length > 0, mayHaveMore, skipsLastAttempts });
       let jobs = this.#jobsOf(batch);
       for (const job of jobs) this.secrets.activated(job);
@@ -182,27 +182,7 @@ export class ActivationRounds {
     else round.locations.unreachable(partitionId);
     this.locator.refreshSoon(partitionId);
     this.logger.debug({ jobType: request.jobType, partitionId, outcome }, 'A partition activated no jobs');
-    if (!needsUpgrade(outcome) || request.withLease !== true || round.hasDelivered) return undefined;
-    return { kind: 'failed', error: new UpgradeNotFinishedError(upgradeNotFinishedMessage('A job lease')) };
-  }
-
-  /**
-   * Sends a job activation to a partition. During a rolling upgrade, the partition may reject newer options. The request is then
-   * retried without special handling of jobs on their last attempt, and if necessary also without business ids.
-   */
-  async #activate(
-    request: PollRequest,
-    partitionId: number,
-    maxJobs: number,
-    mode: LastAttemptMode,
-  ): Promise<CommandOutcome> {
-    const send = (sent: PollRequest, lastAttempts: LastAttemptMode) =>
-      this.bus.send(activation(sent, partitionId, maxJobs, lastAttempts), this.settings.requestTimeoutMs);
-    let outcome = await send(request, mode);
-    if (needsUpgrade(outcome)) outcome = await send(request, 'MIXED');
-    if (needsUpgrade(outcome) && request.fetchesBusinessIds === true)
-      outcome = await send({ ...request, fetchesBusinessIds: false }, 'MIXED');
-    return outcome;
+    return undefined;
   }
 
   #jobsOf({
@@ -261,15 +241,11 @@ function isInvalid({ jobType, timeoutMs }: PollRequest): boolean {
   return jobType === '' || timeoutMs < 1;
 }
 
-function needsUpgrade(outcome: CommandOutcome): boolean {
-  return outcome.kind === 'failed' && outcome.code === 'UPGRADE_NOT_FINISHED';
-}
-
 function activation(
   request: PollRequest,
   partitionId: number,
   maxJobs: number,
-  lastAttempts: LastAttemptMode,
+  { lastAttempts, reportsDrained }: Pick<ValueOf<'JOB_BATCH'>, 'lastAttempts' | 'reportsDrained'>,
 ): CommandRequest<'JOB_BATCH'> {
   return {
     partitionId,
@@ -286,6 +262,7 @@ function activation(
       withLease: request.withLease ?? false,
       tenantIds: request.tenantIds,
       lastAttempts,
+      reportsDrained,
       jobKeys: [],
       jobs: [],
     }),

@@ -14,6 +14,7 @@ import {
   MAX_PUSH_WAIT_MS,
   MAX_PUSH_WAIT_SHARE,
   MAX_TRACKED_PUSHED_JOBS,
+  YIELD_MARGIN,
 } from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
@@ -33,12 +34,6 @@ interface SharedStream {
   readonly queue: PushQueue;
   readonly handle: JobStreamHandle;
 }
-
-/**
- * A pushed job that reaches no worker is normally yielded back to the broker. If more than this fraction of the job's timeout has
- * already passed, the job is left to time out instead.
- */
-const LATEST_YIELD = 0.5;
 
 export class ClientJobStreams {
   readonly #shared = new Map<string, SharedStream>();
@@ -177,7 +172,8 @@ export class ClientJobStreams {
   #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
     // A job that reached no worker is normally yielded back to the broker. Late in its lease it is left to time out instead. A
     // yield could otherwise arrive after the timeout, and take the job away from the worker that has activated it next.
-    const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > leaseMs * LATEST_YIELD;
+    const latestMs = leaseMs - Math.min(YIELD_MARGIN.maxMs, leaseMs * YIELD_MARGIN.leaseShare);
+    const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > latestMs;
     this.observer?.jobPushed(isTaken);
     return isTaken;
   }

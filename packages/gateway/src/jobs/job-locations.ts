@@ -3,6 +3,7 @@
  * Invariant: a partition's "jobs available" notification is cleared before the activation is sent, so a new notification that
  * arrives during the activation is not lost.
  */
+import { getOrCreate } from '@grevy/protocol';
 import { JobSupply } from './job-supply.js';
 
 /** What the response to an activation says about the jobs that are left. */
@@ -73,11 +74,6 @@ export class JobLocations {
   }
 
   #supplyOf(partitionId: number): JobSupply {
-    let supply = this.#supplies.get(partitionId);
-    if (supply === undefined) {
-      supply = new JobSupply(() => void this.query(partitionId));
-      this.#supplies.set(partitionId, supply);
-    }
-    return supply;
+    return getOrCreate(this.#supplies, partitionId, () => new JobSupply(() => void this.query(partitionId)));
   }
 }

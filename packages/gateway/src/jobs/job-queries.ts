@@ -54,8 +54,7 @@ export class JobQueries {
       this.#unsent.set(partitionId, (batch = { queries: new Map(), length: 0 }));
       void this.#sendSoon(partitionId, batch);
     }
-    let resolve: Query['resolve'] = () => undefined;
-    const result = new Promise<QueryResult>((settle) => (resolve = settle));
+    const { promise: result, resolve } = Promise.withResolvers<QueryResult>();
     batch.queries.set(scopeId, { poll, result, resolve });
     batch.length += scopeId.length;
     return result;

@@ -9,7 +9,7 @@ export type SupplyState =
   /** No jobs are known to be left, so each activation needs an announcement or a query result first. */
   | 'DRAINED'
   /**
-   * The last batch was full, so more jobs are probably waiting. Any number of activations may run at once, without waiting for an
+   * The last batch was full, and has probably left jobs behind. Any number of activations may run at once, without waiting for an
    * announcement of new jobs.
    */
   | 'BACKLOGGED'

@@ -1,5 +1,6 @@
 /** One ActivateJobs request while it is open. */
 import type { Key, PushedJob, Sender } from '@grevy/protocol';
+import { memoize } from '@grevy/protocol';
 import type { Peer } from '../caller.js';
 import type { GrpcError } from '../grpc/status.js';
 
@@ -36,21 +37,13 @@ export function isOfStream({ waitMs }: PollRequest): boolean {
   return waitMs === Infinity;
 }
 
-/** Caches `scopeIdOf`, which is called several times per round and may have to serialize a long list of processes. */
-const scopeIds = new WeakMap<PollRequest, string>();
-
 /**
  * Returns a string that is equal for all poll requests that can get the same jobs. It combines the job type, tenants, permitted
- * processes and lease option.
+ * processes and lease option. It is cached, because each round asks several times, and the list of processes may be long.
  */
-export function scopeIdOf(request: PollRequest): string {
-  const known = scopeIds.get(request);
-  if (known !== undefined) return known;
-  const { jobType, tenantIds, restriction, withLease } = request;
-  const id = JSON.stringify([jobType, tenantIds, restriction?.processIds, withLease === true]);
-  scopeIds.set(request, id);
-  return id;
-}
+export const scopeIdOf = memoize(({ jobType, tenantIds, restriction, withLease }: PollRequest) =>
+  JSON.stringify([jobType, tenantIds, restriction?.processIds, withLease === true]),
+);
 
 /**
  * Returns an id that is equal for all polls and streams of one worker. Workers that the gateway cannot tell apart share an id.
@@ -60,12 +53,9 @@ export function workerIdOf(request: PollRequest): string {
 }
 
 export interface PolledJob extends PushedJob {
-  /**
-   * The business id of the job's process instance. Undefined if there is none, if the poll did not ask for it, or during a
-   * rolling upgrade.
-   */
+  /** The business id of the job's process instance. Undefined if there is none, or if the poll did not ask for it. */
   readonly businessId?: string;
-  /** The key of the root process instance. Undefined if the poll did not ask for business ids, or during a rolling upgrade. */
+  /** The key of the root process instance. Undefined if the poll did not ask for business ids. */
   readonly rootProcessInstanceKey?: Key;
 }
 

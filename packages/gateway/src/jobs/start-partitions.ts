@@ -1,4 +1,5 @@
 /** Which partition a round of activation asks first: a round robin per job type (spec 01 §4.1). */
+import { getOrCreate } from '@grevy/protocol';
 import { BoundedMap } from '@grevy/runtime';
 import { MAX_REMEMBERED_JOB_TYPES } from '../limits.js';
 import type { PartitionTable } from '../routing/partitions.js';
@@ -11,11 +12,7 @@ export class StartPartitions {
   readonly #byType = new BoundedMap<string, RoundRobin>(MAX_REMEMBERED_JOB_TYPES);
 
   next(jobType: string, table: PartitionTable): number {
-    let roundRobin = this.#byType.get(jobType);
-    if (roundRobin === undefined) {
-      roundRobin = new RoundRobin();
-      this.#byType.set(jobType, roundRobin);
-    }
+    const roundRobin = getOrCreate(this.#byType, jobType, () => new RoundRobin());
     return roundRobin.next(table);
   }
 }

@@ -2,25 +2,30 @@
  * Yields activated jobs that no client received, so that they are available again: JOB#FAIL with unchanged
  * retries (spec 01 §4.1). If that fails too, the jobs become available when their deadline passes.
  */
-import { type Bus, type InputOf, type Key, partitionOfKey, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import {
+  type Bus,
+  type InputOf,
+  partitionOfKey,
+  type PushedJob,
+  type Runtime,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { sendUntilWritten } from '@grevy/runtime';
 import type { Logger } from '../logger.js';
-
-export interface UndeliveredJob {
-  readonly key: Key;
-  readonly job: ValueOf<'JOB'>;
-}
 
 export class UndeliveredJobs {
   readonly #open = new Set<Promise<void>>();
+  readonly #closed = new AbortController();
 
   constructor(
     private readonly bus: Bus,
     private readonly requestTimeoutMs: number,
     private readonly logger: Logger,
+    private readonly runtime: Runtime,
   ) {}
 
   /** Yields the jobs in the background. */
-  yieldJobs(jobs: readonly UndeliveredJob[], errorMessage: string, retryBackoff = 0): void {
+  yieldJobs(jobs: readonly PushedJob[], errorMessage: string, retryBackoff = 0): void {
     for (const each of jobs)
       this.#send(each, 'FAIL', { retries: each.job.retries, retryBackoff, errorMessage });
   }
@@ -29,29 +34,43 @@ export class UndeliveredJobs {
    * Makes the engine raise an incident for a job whose secrets could not be resolved (spec 36 §7). It does not wait for the
    * response.
    */
-  reportSecretError(undelivered: UndeliveredJob, errorMessage: string): void {
-    this.#send(undelivered, 'REPORT_SECRET_ERROR', { deadline: undelivered.job.deadline, errorMessage });
+  reportSecretError(undelivered: PushedJob, errorMessage: string): void {
+    this.#send(undelivered, 'REPORT_SECRET_ERROR', { errorMessage });
   }
 
-  /** Resolves when all commands that were sent so far have got their responses. */
-  async settled(): Promise<void> {
+  /** Stops waiting for leaders, and resolves when all commands that were sent so far have got their responses. */
+  async close(): Promise<void> {
+    this.#closed.abort();
     await Promise.all(this.#open);
   }
 
-  #send({ key, job }: UndeliveredJob, intent: 'FAIL' | 'REPORT_SECRET_ERROR', fields: InputOf<'JOB'>): void {
-    const value = VALUE_TYPES.JOB.value.create({ ...fields, leaseToken: job.leaseToken });
+  #send({ key, job }: PushedJob, intent: 'FAIL' | 'REPORT_SECRET_ERROR', fields: InputOf<'JOB'>): void {
+    const value = VALUE_TYPES.JOB.value.create({
+      ...fields,
+      deadline: job.deadline,
+      leaseToken: job.leaseToken,
+    });
     // Authorize the job's own tenant, because the gateway sends this command on its own behalf and not for a client.
     const authorizedTenants = [job.tenantId];
-    const sending = this.bus
-      .send(
-        { partitionId: partitionOfKey(key), valueType: 'JOB', intent, key, value, authorizedTenants },
-        this.requestTimeoutMs,
-      )
-      .then((outcome) => {
-        this.#open.delete(sending);
-        if (outcome.kind !== 'accepted')
-          this.logger.warn({ key, jobType: job.type, outcome }, 'A job that reached no client stays locked');
-      });
+    const request = {
+      partitionId: partitionOfKey(key),
+      valueType: 'JOB',
+      intent,
+      key,
+      value,
+      authorizedTenants,
+    } as const;
+    const sending = sendUntilWritten(
+      this.bus,
+      request,
+      this.requestTimeoutMs,
+      this.runtime,
+      this.#closed.signal,
+    ).then((outcome) => {
+      this.#open.delete(sending);
+      if (outcome.kind !== 'accepted')
+        this.logger.warn({ key, jobType: job.type, outcome }, 'A job that reached no client stays locked');
+    });
     this.#open.add(sending);
   }
 }

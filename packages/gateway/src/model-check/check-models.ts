@@ -1,19 +1,20 @@
 /** Runs all checks on a set of model files that do not need a server. */
 import { externalNeeds, referencesOf, startFormReferences, type ExternalNeed } from '@grevy/bpmn';
+import { resultsOf } from '@grevy/protocol/file-cache';
 import type { FeelRuntime } from '@grevy/feel';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
 import { formWarnings, isFormFile } from '../model-warnings/form-warnings.js';
-import { warnedParts } from '../model-warnings/model-warnings.js';
+import { documentOf, warnedParts } from '../model-warnings/model-warnings.js';
 import { ModelPlaces, placeOf } from '../model-warnings/model-place.js';
 import { problemInPlainWords } from '@grevy/api/plain-words';
 import { CONNECTOR_NAMES, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
-import { parseXml, type XmlDocument } from '@grevy/xml';
+import type { XmlDocument } from '@grevy/xml';
 import { unusedAcceptances, withAcceptance } from './contract/acceptances.js';
 import { contractFileOf, type ReadContract } from './contract/read-contract.js';
 import { dataFlowFindings } from './data-flow-findings.js';
 import type { CheckedFile, Finding } from './finding.js';
 import { lackingInputFindings } from './lacking-inputs.js';
-import { readModels, type LocalFile, type ReadModel } from './read-models.js';
+import { readModels, type FileSet, type LocalFile, type ReadModel } from './read-models.js';
 import { ReferenceTargets } from './reference-targets.js';
 import { newerTemplateFindings } from './template-versions.js';
 
@@ -30,9 +31,10 @@ export function checkModels(
   files: readonly LocalFile[],
   runtime: FeelRuntime,
   read: ReadContract = { problems: [] },
+  set: FileSet = 'deployment',
 ): readonly CheckedFile[] {
   const { contract, problems, warnings = [], unrelatedFiles = [], acceptances = [] } = read;
-  const models = readModels(files, runtime);
+  const models = readModels(files, runtime, set);
   const targets = new ReferenceTargets(models);
   // The contract is used only if all files are valid. The analysis skips a rejected file, so it would wrongly report that nothing
   // writes that file's variables, and that its contract entries are unused.
@@ -70,9 +72,9 @@ function distinct(findings: readonly Finding[]): Finding[] {
 }
 
 function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Finding> {
-  const parsed =
-    model.isOverBudget || model.resource?.kind === 'resource' ? undefined : parseXml(model.content);
-  const document = parsed?.ok === true ? parsed.document : undefined;
+  const document =
+    model.isOverBudget || model.resource?.kind === 'resource' ? undefined : documentOf(model.content);
+  const cached = resultsOf(model.content);
   const places = new ModelPlaces(document);
   for (const problem of model.problems) {
     yield { ...places.of(problem), kind: 'rejected', message: problemInPlainWords(problem.message) };
@@ -86,11 +88,16 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   // A constant expression that fails, such as the timer of a start event, may already have caused a rejection of its element. The
   // warning about it is then skipped, so that it is not reported twice.
   const rejectedIds = new Set(model.problems.map((problem) => places.of(problem).elementId));
-  for (const warning of warningsOf(model.name, document)) {
+  for (const warning of cached(`findings ${model.name}`, () => [...warningsOf(model.name, document)])) {
     if (warning.kind !== 'failing-constant' || !rejectedIds.has(warning.elementId)) yield warning;
   }
-  for (const need of externalNeeds(document))
-    yield* [findingOf(need), ...lackingInputFindings(need), ...newerTemplateFindings(need)];
+  yield* cached('needs', () =>
+    [...externalNeeds(document)].flatMap((need) => [
+      findingOf(need),
+      ...lackingInputFindings(need),
+      ...newerTemplateFindings(need),
+    ]),
+  );
 
   const references = model.resource?.kind === 'bpmn' ? model.resource.processes.flatMap(referencesOf) : [];
   // The engine does not read the form of a start event. A missing start form is therefore only reported as a missing reference,

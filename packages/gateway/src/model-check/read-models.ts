@@ -8,7 +8,7 @@ import {
   type ReadFile,
 } from '@grevy/engine/deployment';
 import type { FeelRuntime } from '@grevy/feel';
-import { parseXml } from '@grevy/xml';
+import { documentOf } from '../model-warnings/model-warnings.js';
 
 export interface LocalFile {
   /** The file's path as the user gave it. */
@@ -30,11 +30,18 @@ export interface ReadModel extends LocalFile {
   readonly isOverBudget: boolean;
 }
 
-export function readModels(files: readonly LocalFile[], runtime: FeelRuntime): readonly ReadModel[] {
+/** The files of a deployment share its budget. Those of a project may be deployed in parts, so each has its own. */
+export type FileSet = 'deployment' | 'project';
+
+export function readModels(
+  files: readonly LocalFile[],
+  runtime: FeelRuntime,
+  set: FileSet = 'deployment',
+): readonly ReadModel[] {
   const read = (some: readonly LocalFile[]): readonly ReadFile[] =>
     readEachResource(
       some.map(({ name, content }) => ({ resourceName: name, resource: content })),
-      { evaluation: { runtime }, allowsStraightThroughLoops: false },
+      { evaluation: { runtime }, allowsStraightThroughLoops: false, hasBudgetPerFile: set === 'project' },
     );
   const results = read(files);
   return files.map((file, index) => {
@@ -61,6 +68,6 @@ export function modelDataOf(models: readonly ReadModel[], contract?: Contract): 
 export function sourceOf({ path: file, content, resource }: ReadModel): ModelSource | undefined {
   if (resource?.kind === 'form') return { file, kind: 'form', json: new TextDecoder().decode(content) };
   if (resource?.kind !== 'bpmn' && resource?.kind !== 'dmn') return undefined;
-  const parsed = parseXml(content);
-  return parsed.ok ? { ...resource, file, xml: parsed.document } : undefined;
+  const xml = documentOf(content);
+  return xml && { ...resource, file, xml };
 }

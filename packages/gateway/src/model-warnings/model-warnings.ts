@@ -3,6 +3,7 @@
  * them, so they appear in no record (ADR 185).
  */
 import { ignoredBpmnParts, type IgnoredPart, modelKindOf } from '@grevy/bpmn';
+import { resultsOf } from '@grevy/protocol/file-cache';
 import type { ModelWarning } from '@grevy/protocol';
 import { parseXml, type XmlDocument, type XmlElement } from '@grevy/xml';
 import { MAX_MODEL_WARNINGS } from '../limits.js';
@@ -25,7 +26,7 @@ export interface WarnedPart extends Omit<IgnoredPart, 'kind'> {
 export function modelWarnings(files: readonly ModelFile[]): readonly ModelWarning[] {
   const warnings: ModelWarning[] = [];
   for (const file of files) {
-    for (const warning of warningsOf(file)) {
+    for (const warning of resultsOf(file.content)(`warnings ${file.name}`, () => firstWarningsOf(file))) {
       if (warnings.length === MAX_MODEL_WARNINGS) {
         const { resourceName } = warning;
         const message = `${resourceName}: the warnings after the first ${MAX_MODEL_WARNINGS} of this deployment are left out (MAX_MODEL_WARNINGS).`;
@@ -35,6 +36,18 @@ export function modelWarnings(files: readonly ModelFile[]): readonly ModelWarnin
     }
   }
   return warnings;
+}
+
+/** Returns one more warning than a deployment reports, which shows that the rest is left out. */
+function firstWarningsOf(file: ModelFile): readonly ModelWarning[] {
+  const warnings: ModelWarning[] = [];
+  for (const warning of warningsOf(file)) if (warnings.push(warning) > MAX_MODEL_WARNINGS) break;
+  return warnings;
+}
+
+export function documentOf(content: Uint8Array): XmlDocument | undefined {
+  const parsed = resultsOf(content)('document', () => parseXml(content));
+  return parsed.ok ? parsed.document : undefined;
 }
 
 function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
@@ -49,9 +62,9 @@ function* warningsOf({ name, content }: ModelFile): Generator<ModelWarning> {
   // Generic resources are skipped even if they are XML. Unlike models, they were not parsed under a budget at deployment, so
   // parsing them here could take too long.
   if (modelKindOf(content) === undefined) return;
-  const parsed = parseXml(content);
-  if (!parsed.ok) return;
-  for (const part of warnedParts(name, parsed.document)) yield warningOf(part, shortened(name));
+  const document = documentOf(content);
+  if (document === undefined) return;
+  for (const part of warnedParts(name, document)) yield warningOf(part, shortened(name));
 }
 
 /** Yields the parts of a BPMN or DMN document that deserve a warning. The document need not be valid. */

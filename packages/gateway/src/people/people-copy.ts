@@ -1,17 +1,7 @@
 /** A gateway's copy of the people stored on partition 1, and the requests that read and change them (ADR 302). */
-import { IDENTITY_PARTITION_ID } from '@grevy/identity';
-import {
-  type Bus,
-  type CommandOutcome,
-  DEFAULT_TENANT_ID,
-  NO_KEY,
-  type PersonValue,
-  type Sender,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { type Bus, type CommandOutcome, type PersonValue, type Sender, VALUE_TYPES } from '@grevy/protocol';
+import { IDENTITY_ENVELOPE } from '../identity/identity-envelope.js';
 import { IDENTITY_REQUEST_TIMEOUT_MS } from '../limits.js';
-
-const ENVELOPE = { partitionId: IDENTITY_PARTITION_ID, key: NO_KEY, authorizedTenants: [DEFAULT_TENANT_ID] };
 
 export class PeopleCopy {
   /** The unexpired entries by username; undefined before the first response. The map is replaced and never mutated. */
@@ -50,7 +40,7 @@ export class PeopleCopy {
     sender?: Sender,
   ): Promise<CommandOutcome> {
     return this.bus.send<'PERSON'>(
-      { valueType: 'PERSON', intent, value, sender, ...ENVELOPE },
+      { valueType: 'PERSON', intent, value, sender, ...IDENTITY_ENVELOPE },
       IDENTITY_REQUEST_TIMEOUT_MS,
     );
   }
@@ -58,12 +48,9 @@ export class PeopleCopy {
   async #fetch(): Promise<boolean> {
     for (;;) {
       const outcome = await this.bus.send<'PEOPLE_QUERY'>(
-        { valueType: 'PEOPLE_QUERY', intent: 'QUERY', value: this.#nextQuery, ...ENVELOPE },
+        { valueType: 'PEOPLE_QUERY', intent: 'QUERY', value: this.#nextQuery, ...IDENTITY_ENVELOPE },
         IDENTITY_REQUEST_TIMEOUT_MS,
       );
-      // A leader that runs an older release rejects this query. That counts as a successful, empty response, because such a
-      // leader cannot have stored any people.
-      if (outcome.kind === 'failed') return outcome.code === 'UPGRADE_NOT_FINISHED';
       if (outcome.kind !== 'accepted' || outcome.record.valueType !== 'PEOPLE_QUERY') return false;
       const { generation, lastKey, entries, hasMore } = outcome.record.value;
       const isReplaced = generation !== this.#nextQuery.generation;

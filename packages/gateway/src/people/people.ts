@@ -202,7 +202,7 @@ export class People {
     if (outcome.kind === 'rejected' && outcome.rejectionType !== 'ALREADY_EXISTS')
       this.#log.refused({ cause: outcome.reason });
     if (outcome.kind !== 'failed') return true;
-    if (outcome.code !== 'UPGRADE_NOT_FINISHED') this.#log.refused({ cause: outcome.message });
+    this.#log.refused({ cause: outcome.message });
     return outcome.code === 'MALFORMED_REQUEST';
   }
 }

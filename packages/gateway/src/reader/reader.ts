@@ -49,6 +49,12 @@ export class Reader {
     };
   }
 
+  /** Returns a reader for trusted files, which uses no thread and so shares this thread's cache of files. */
+  withoutThreads(): Reader {
+    const options = { runtime: this.#runtime, expressionTimeoutMs: this.#expressionTimeoutMs };
+    return new Reader({ ...options, requestTimeoutMs: Infinity, createThread: undefined });
+  }
+
   /** Runs a task. Rejects with a `GrpcError` if too many tasks are waiting, or if this one takes too much time or memory. */
   async run<Name extends TaskName>(
     name: Name,

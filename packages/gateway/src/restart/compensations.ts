@@ -12,7 +12,7 @@ import {
   type ProcessElement,
 } from '@grevy/bpmn';
 import { type CompletedActivity, invariant } from '@grevy/protocol';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import type { Cancellation } from './step.js';
 
 /**
@@ -33,13 +33,13 @@ export function completedActivitiesOf(
   cancellation: Cancellation,
   rerunKeys: ReadonlySet<number>,
 ): readonly CompletedActivity[] {
-  const { source, process, since, findings } = cancellation;
+  const { source, process, findings } = cancellation;
   const { details, elements, runs } = source;
   const handlers = new Set(process.elements.flatMap(compensationsOf).map(({ handler }) => handler.id));
   if (handlers.size === 0) return [];
-  if (details === undefined || details.hasMoreSteps) {
-    const inherited = details?.steps.filter(({ completedAt }) => completedAt === 0) ?? [];
-    const reason = details ? 'the instance has too many steps (MAX_RESTARTED_STEPS)' : UPGRADING;
+  if (details.hasMoreSteps) {
+    const inherited = details.steps.filter(({ completedAt }) => completedAt === 0);
+    const reason = 'the instance has too many steps (MAX_RESTARTED_STEPS)';
     for (const { elementId } of [...inherited, ...runs.filter(({ completed }) => completed > 0)])
       if (compensationsOf(process.elementsById.get(elementId)).length > 0)
         lose(cancellation, elementId, reason);
@@ -73,7 +73,6 @@ export function completedActivitiesOf(
     else if (!indexes.has(path[completed.length]?.key ?? 0)) continue;
     else if ((completedAt ?? 0) < (details.migratedAt ?? Infinity))
       lose(cancellation, id, 'the instance was migrated');
-    else if (since === undefined) lose(cancellation, id, UPGRADING);
     else for (const each of completed) restored.add(each);
   }
   const ordered = [...restored].sort(byCompletion);
@@ -87,8 +86,6 @@ export function completedActivitiesOf(
     return { elementId, scopeIndex };
   });
 }
-
-const UPGRADING = 'not all brokers are upgraded yet';
 
 function lose({ findings, acceptLostCompensation }: Cancellation, id: string, reason: string): void {
   if (acceptLostCompensation)

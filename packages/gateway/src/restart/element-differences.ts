@@ -20,10 +20,10 @@ export function listDifferences(step: Step, restored: RestoredElement, wasSubscr
     findings.differs('INCIDENT', id, `'${id}' had an incident, and is tried again.`);
   if (isOpen(ownJobOf(jobs)) && hasComputedJobType(element))
     findings.differs('EVALUATED_AGAIN', id, `The job type of '${id}' is evaluated again.`);
-  if (canceled.userTask?.isCompleted === false) listUserTask(step, restored);
+  if (canceled.userTask?.isCompleted === false) listUserTask(step);
   if (!wasSubscribed || !('catchEvents' in element)) return;
   for (const event of element.catchEvents)
-    if (!restored.endedEventIds.includes(event.id)) listEvent(step, event);
+    if (!restored.endedEventIds.includes(event.id)) listEvent(step, event, restored);
 }
 
 function hasComputedJobType(element: ExecutableProcess | FlowNode): boolean {
@@ -31,13 +31,12 @@ function hasComputedJobType(element: ExecutableProcess | FlowNode): boolean {
   return 'job' in owner && owner.job?.type.kind === 'feel';
 }
 
-function listUserTask({ canceled, element, findings }: Step, { assignee }: RestoredElement): void {
+function listUserTask({ canceled, element, findings }: Step): void {
   const { id } = element;
-  const kept = 'task' in element && assignee !== '' ? ', and only its assignee is kept' : '';
   findings.differs(
     'USER_TASK',
     id,
-    `The task '${id}' is created again from the model${kept}. Its listeners run again, and a draft in a browser is not carried over.`,
+    `The task '${id}' is created again, with its assignment, dates and priority. Its listeners run again, and a draft in a browser is not carried over.`,
   );
   if (
     (['ASSIGNING', 'UPDATING', 'COMPLETING'] as const).some((type) =>
@@ -51,25 +50,20 @@ function listUserTask({ canceled, element, findings }: Step, { assignee }: Resto
     );
 }
 
-function listEvent({ findings, since }: Step, event: CatchEvent): void {
+function listEvent({ findings }: Step, event: CatchEvent, { timers }: RestoredElement): void {
   const { id } = event;
   const definition = event.elementType === 'RECEIVE_TASK' ? undefined : event.event;
   if (definition?.type === 'TIMER') {
+    const isKept = timers.some(({ elementId }) => elementId === id);
     const change = {
       duration: 'begins again',
-      cycle: 'begins again with all its repetitions',
-      date: 'is evaluated again, and fires at once if it is due',
+      cycle: 'begins its interval again, with the repetitions that were left',
+      date: `${isKept ? 'keeps its date' : 'is evaluated again'}, and fires at once if it is due`,
     };
     findings.differs('TIMER', id, `The timer '${id}' ${change[definition.timer.kind]}.`);
   } else if (definition?.type === 'SIGNAL') {
     findings.differs('EVENTS_MISSED', id, `'${id}' has missed the signals since the cancellation.`);
     if (definition.name.kind === 'feel')
       findings.differs('EVALUATED_AGAIN', id, `The signal name of '${id}' is evaluated again.`);
-  } else if (definition?.type !== 'CONDITIONAL' && since === undefined) {
-    findings.differs(
-      'EVENTS_MISSED',
-      id,
-      `'${id}' has missed any messages since the cancellation, unless they are still buffered.`,
-    );
   }
 }

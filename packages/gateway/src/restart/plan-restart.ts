@@ -1,7 +1,7 @@
 /**
  * Plans the restart of an ended process instance from its history and its model (spec 30 §7.6, ADR 320). The preview and the real
  * restart use the same pure function.
- * Invariant: apart from timers and missed events, work is repeated or lost only if it was in progress or the request allows it.
+ * Invariant: apart from missed events, work is repeated or lost only if it was in progress or the request allows it.
  * If the history cannot prove this, the plan refuses the restart.
  */
 import type { RestartDifference, RestartRefusal, RestartSource } from '@grevy/api';
@@ -52,7 +52,7 @@ export function planRestart({ model, ...facts }: RestartInput): RestartPlan {
   else if (process === undefined) findings.refuse('INCOMPLETE_HISTORY', null, 'Its model cannot be read.');
   else if (source.from === 'BEGINNING') planned = fromBeginning(source, process, findings);
   else planned = fromCancellation({ ...facts, process, findings });
-  checkWholeInstance(source, findings);
+  checkWholeInstance(facts, findings);
   const { differences, refusals } = findings;
   return { variables: wholeValuesOf(source.firstVariables), ...planned, differences, refusals };
 }
@@ -169,7 +169,7 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
 }
 
 function checkWholeInstance(
-  { hasRuntimeInstructions, isMigrated, messageLock }: RestartSource,
+  { source: { hasRuntimeInstructions, isMigrated, messageLock }, upgradeObstacle }: RestartFacts,
   findings: Findings,
 ): void {
   if (hasRuntimeInstructions)
@@ -185,17 +185,10 @@ function checkWholeInstance(
       'The source was migrated. The new instance follows its last version, also where the source had kept a job type, form or event of an earlier one.',
     );
   }
-  if (messageLock === null) return;
-  if (messageLock.holderKey !== null) {
+  if (messageLock !== null && upgradeObstacle !== undefined)
     findings.refuse(
-      'CORRELATION_KEY_TAKEN',
+      'REJECTED',
       null,
-      `A message with its correlation key has since started the instance ${messageLock.holderKey}, which is running.`,
+      `It cannot hold the correlation key of its start message while ${upgradeObstacle}.`,
     );
-  }
-  findings.differs(
-    'MESSAGE_LOCK',
-    null,
-    'The new instance does not hold the correlation key of the start message, so the next such message starts another instance.',
-  );
 }

@@ -2,10 +2,11 @@
 import type { CanceledElement } from '@grevy/api';
 import type { CatchEvent } from '@grevy/bpmn';
 import { EMPTY_DOCUMENT, restoredElement, type RestoredElement, type TaskCompletion } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { listDifferences } from './element-differences.js';
-import { listenersOf, type Phase, phaseOf } from './element-phase.js';
+import { isOpen, listenersOf, ownJobOf, type Phase, phaseOf } from './element-phase.js';
 import { listOldValues } from './old-values.js';
+import { restoredTaskOf } from './restored-task.js';
+import { hasFiredForGood, knownTimersOf } from './restored-timers.js';
 import { SourceRuns } from './scope-tokens.js';
 import type { Cancellation, Step } from './step.js';
 
@@ -20,8 +21,8 @@ export function restoredElementsOf(cancellation: Cancellation): RestoredElements
   const { source, process, findings } = cancellation;
   const runs = new SourceRuns(source, process);
   const indexes = new Map<number | null, number>(source.elements.map(({ key }, index) => [key, index]));
-  const byScope = groupBy(source.elements, ({ scopeKey }) => scopeKey);
-  const byPlace = groupBy(source.elements, ({ scopeKey, elementId }) => `${scopeKey} ${elementId}`);
+  const byScope = Map.groupBy(source.elements, ({ scopeKey }) => scopeKey);
+  const byPlace = Map.groupBy(source.elements, ({ scopeKey, elementId }) => `${scopeKey} ${elementId}`);
   const elements = source.elements.flatMap((canceled) => {
     const { key, scopeKey, elementId } = canceled;
     const element = scopeKey === null ? process : process.elementsById.get(elementId);
@@ -56,6 +57,8 @@ function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
   const wasSubscribed = phase === 'WAITING' || phase === 'RUNNING_CHILDREN' || isRerun;
   const isLoop =
     element.elementType === 'MULTI_INSTANCE_BODY' || element.elementType === 'AD_HOC_SUB_PROCESS';
+  // An element such as a script task never waits, so none of its events has fired when it runs again.
+  const neverWaits = isRerun && !isLoop && element.elementType !== 'CALL_ACTIVITY';
   const restored = restoredElement.create({
     elementId: element.id,
     phase,
@@ -64,12 +67,16 @@ function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
     removedVariables: removedVariablesOf(step),
     sequenceFlowIds,
     interruptingElementId,
-    endedEventIds: wasSubscribed ? endedEventsOf(step, interruptingElementId).map(({ id }) => id) : [],
+    endedEventIds:
+      wasSubscribed && !neverWaits ? endedEventsOf(step, interruptingElementId).map(({ id }) => id) : [],
     subscriptions: [...new Map(canceled.subscriptions.map((each) => [each.elementId, each])).values()].map(
       ({ elementId, messageName, correlationKey }) => ({ elementId, messageName, correlationKey }),
     ),
     hasEvaluatedConditions: wasSubscribed && !hasDeferredCondition(step),
-    assignee: canceled.userTask?.assignee ?? '',
+    timers: wasSubscribed ? (knownTimersOf(step) ?? []) : [],
+    ...restoredTaskOf(step),
+    ...(step.upgradeObstacle === undefined &&
+      isOpen(ownJobOf(canceled.jobs)) && { keepsJobPriority: true, jobPriority: canceled.jobPriority }),
     completions: isRerun ? [] : completionsOf(step),
   });
   listDifferences(step, restored, wasSubscribed);
@@ -107,11 +114,11 @@ function settle(step: Step, found: ReturnType<typeof phaseOf>): Phase {
  * lists the element in `rerunElementIds`. If it does, each finished step that will be repeated is reported.
  */
 function settleRerun({ canceled, element: { id }, source, findings, rerunElementIds }: Step): void {
-  const finished = source.details?.finishedSteps.flatMap(({ owner, elementId }) =>
+  const finished = source.details.finishedSteps.flatMap(({ owner, elementId }) =>
     owner === canceled.key ? `the finished step '${elementId}'` : [],
   );
   if (!rerunElementIds.includes(id)) {
-    const repeats = finished?.length ? ` That repeats ${finished.join(' and ')}.` : '';
+    const repeats = finished.length > 0 ? ` That repeats ${finished.join(' and ')}.` : '';
     return findings.refuse(
       'PARTLY_DONE',
       id,
@@ -119,8 +126,7 @@ function settleRerun({ canceled, element: { id }, source, findings, rerunElement
     );
   }
   const rerun = (rest: string) => findings.differs('STEP_RERUN', id, `'${id}' runs again as a whole${rest}.`);
-  if (finished === undefined) rerun(', including any work that it has done');
-  else if (finished.length === 0) rerun('. No step inside it had finished');
+  if (finished.length === 0) rerun('. No step inside it had finished');
   else for (const step of finished) rerun(`, and repeats ${step}`);
 }
 
@@ -130,7 +136,7 @@ function settleRerun({ canceled, element: { id }, source, findings, rerunElement
  * twice for the same values.
  */
 function hasDeferredCondition({ element, source }: Step): boolean {
-  const changed = source.details?.changedWhileSuspended;
+  const changed = source.details.changedWhileSuspended;
   if (!source.wasSuspended || !('catchEvents' in element)) return false;
   return element.catchEvents.some(
     (each) =>
@@ -155,7 +161,7 @@ function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): bo
  * listeners in that earlier instance.
  */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {
-  if (canceled.since >= (source.details?.unknownProgressBefore ?? 0)) return false;
+  if (canceled.since >= source.details.unknownProgressBefore) return false;
   if (found === 'START_LISTENERS') return element.listeners.start.length > 1;
   if (found === 'END_LISTENERS') return element.listeners.end.length > 1;
   return found === 'BEFORE_INPUTS' && 'outputMappings' in element && element.outputMappings !== undefined;
@@ -236,25 +242,6 @@ function endedEventsOf(step: Step, interruptingElementId: string): readonly Catc
   return events.filter((event) =>
     event.elementType === 'START_EVENT' && interruptingElementId !== '' ? true : hasFiredForGood(step, event),
   );
-}
-
-/**
- * Whether the event is a non-interrupting, non-repeating timer that has already fired. Returns false for a boundary timer if its
- * activity had several active instances, because the history does not show for which of them the timer fired.
- */
-function hasFiredForGood({ canceled, runs, hasSibling }: Step, event: CatchEvent): boolean {
-  if (
-    event.elementType === 'RECEIVE_TASK' ||
-    event.event.type !== 'TIMER' ||
-    event.event.timer.kind === 'cycle'
-  )
-    return false;
-  if (event.elementType === 'START_EVENT')
-    return !event.interrupting && runs.of(canceled.key, event.flowScope.id) !== undefined;
-  if (event.elementType !== 'BOUNDARY_EVENT' || event.interrupting || hasSibling) return false;
-  const { since, scopeKey, elementId } = canceled;
-  const isAlone = (runs.of(scopeKey, elementId)?.lastCompletion ?? 0) < since;
-  return isAlone && (runs.of(scopeKey, event.id)?.lastActivation ?? 0) > since;
 }
 
 function completionsOf({ canceled, process, source, findings }: Step): readonly TaskCompletion[] {

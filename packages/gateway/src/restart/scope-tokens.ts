@@ -4,7 +4,6 @@
  */
 import type { CanceledElement, ElementRuns, RestartSource } from '@grevy/api';
 import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { groupBy } from '@grevy/protocol/group-by';
 
 /** An index of the element instances and taken sequence flows of the canceled instance. */
 export class SourceRuns {
@@ -16,8 +15,8 @@ export class SourceRuns {
     private readonly source: RestartSource,
     private readonly process: ExecutableProcess,
   ) {
-    this.#byScope = groupBy(source.runs, ({ scopeKey }) => scopeKey);
-    this.#byElement = groupBy(source.runs, ({ elementId }) => elementId);
+    this.#byScope = Map.groupBy(source.runs, ({ scopeKey }) => scopeKey);
+    this.#byElement = Map.groupBy(source.runs, ({ elementId }) => elementId);
     this.#flows = new Map(source.flows.map((flow) => [flow.elementId, flow]));
   }
 

@@ -1,30 +1,16 @@
 /** Lists the side effects of an instance's cancellation, and what has happened since then, for its restart (spec 30 §7.6). */
-import { groupBy } from '@grevy/protocol/group-by';
 import type { Findings } from './findings.js';
 import { messageOf } from './old-values.js';
 import type { Cancellation, RestartFacts } from './step.js';
 
 export function listChangesSince({ source, since, version }: RestartFacts, findings: Findings): void {
-  for (const { elementId: id, jobType } of source.details?.cancelListeners ?? []) {
+  for (const { elementId: id, jobType } of source.details.cancelListeners) {
     const message = `The cancellation ran the listener '${jobType}' of '${id}', and the restart does not undo its work.`;
     findings.differs('LISTENER_RAN', id, message);
   }
-  if (source.details === undefined)
-    findings.differs(
-      'LISTENER_RAN',
-      null,
-      'The restart does not undo the work of any listener that the cancellation ran.',
-    );
   const reused = (message: string) => findings.differs('BUSINESS_ID_REUSED', null, message);
-  if (since === undefined) {
-    if (source.businessId !== '')
-      reused(
-        'Until all brokers are upgraded, it is unknown whether another instance has started with its business ID.',
-      );
-    return;
-  }
   for (const key of since.flatMap(({ sameBusinessId }) => sameBusinessId))
-    reused(`The instance ${key} has since started with the same business ID.`);
+    reused(`The instance ${key} has the same business ID, and ran at the same time or later.`);
   const newest = Math.max(...since.map(({ newestVersion }) => newestVersion));
   if (newest > version)
     findings.differs(
@@ -34,9 +20,9 @@ export function listChangesSince({ source, since, version }: RestartFacts, findi
     );
 }
 
-export function listMissedMessages({ since = [], process, findings }: Cancellation): void {
+export function listMissedMessages({ since, process, findings }: Cancellation): void {
   const all = since.flatMap(({ messages }) => messages);
-  for (const same of groupBy(all, ({ elementId, isBuffered }) => `${elementId} ${isBuffered}`).values()) {
+  for (const same of Map.groupBy(all, ({ elementId, isBuffered }) => `${elementId} ${isBuffered}`).values()) {
     const [first] = same;
     if (first === undefined) continue;
     const { elementId: id, messageName, isBuffered } = first;

@@ -15,11 +15,10 @@ export interface RestartFacts {
    */
   readonly version: number;
   readonly linkedKeys: readonly string[];
-  /**
-   * The relevant changes since the instance was canceled, such as a newer process version. The field is undefined during a
-   * rolling upgrade, because a broker of an older release cannot report these changes.
-   */
-  readonly since: readonly SinceCancellation[] | undefined;
+  /** The relevant changes since the instance was canceled, such as a newer process version. */
+  readonly since: readonly SinceCancellation[];
+  /** What keeps the cluster below feature level 13, which it needs to restore timers, tasks, priorities and locks. */
+  readonly upgradeObstacle: string | undefined;
   readonly rerunElementIds: readonly string[];
   readonly acceptLostCompensation: boolean;
 }

@@ -14,7 +14,7 @@ import {
   type ValueOf,
   type ValueType,
 } from '@grevy/protocol';
-import { NO_KEY, partitionOfKey, routingKeyOfStart, senderOfCommand } from '@grevy/protocol';
+import { leaderLost, NO_KEY, partitionOfKey, routingKeyOfStart, senderOfCommand } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
 import {
   allPartitionsFailed,
@@ -50,8 +50,8 @@ export interface RecordCommand<V extends ValueType> {
 export interface KeyedCommand<V extends ValueType> {
   readonly valueType: V;
   readonly intent: CommandIntentOf<V>;
-  /** `entity` if the key becomes the record's key, or `none` if it only selects the partition. */
-  readonly keyOfRecord: 'entity' | 'none';
+  /** `none` if the key only selects the partition. By default it becomes the record's key. */
+  readonly keyOfRecord?: 'entity' | 'none';
   readonly operationReference?: bigint | undefined;
   valueFor(key: Key): ValueOf<V>;
   /** Returns the engine's rejection message for a key that belongs to no entity. */
@@ -100,7 +100,7 @@ export class CommandSender {
   ): Promise<AnswerOf<V>> {
     if (typeof key !== 'bigint' && key !== NO_KEY) {
       const { valueType, intent, operationReference } = command;
-      const recordKey = command.keyOfRecord === 'entity' ? key : NO_KEY;
+      const recordKey = command.keyOfRecord === 'none' ? NO_KEY : key;
       return this.sendTo(
         partitionOfKey(key),
         { valueType, intent, key: recordKey, value: command.valueFor(key), operationReference },
@@ -154,7 +154,7 @@ export class CommandSender {
           refused ??= this.#waiting.queueFor(partitionId, command).refused();
           if ((await refused.waitForCapacity(this.runtime.monotonicMs() - sentMs)) && !caller.gone) continue;
         }
-        return answerOf(command.valueType, outcome, this.requestTimeoutMs);
+        return answerOf(command.valueType, this.#explained(partitionId, outcome), this.requestTimeoutMs);
       }
     }
   }
@@ -174,7 +174,7 @@ export class CommandSender {
    * @throws GrpcError while the number of partitions is unknown
    */
   partitionOfMessage(correlationKey: string): number {
-    const table = this.partitions.current();
+    const table = this.partitions.lastKnown();
     if (table === undefined) throw noTopologyForMessage(correlationKey);
     return table.ownerOf(correlationKey);
   }
@@ -218,6 +218,12 @@ export class CommandSender {
     for (;;) {
       const table = this.partitions.current();
       if (table === undefined) {
+        // A gateway that has known its brokers may have lost them only for a failover.
+        const restMs = deadline - this.runtime.monotonicMs();
+        if (this.partitions.lastKnown() !== undefined && restMs > 0 && !caller.gone) {
+          await this.#waiting.leaderChange(restMs);
+          if (!caller.gone) continue;
+        }
         this.#notSent(NO_PARTITION, command, 'NO_TOPOLOGY');
         throw noTopologyForCreate();
       }
@@ -246,7 +252,8 @@ export class CommandSender {
           outcome = await this.#attempt(FIRST_PARTITION, command, caller, timeoutMs);
           this.#ended(FIRST_PARTITION, command, outcome, caller);
         }
-        if (!isUnhandled(outcome) && !isExhausted(outcome)) return answerOf(answer, outcome, timeoutMs);
+        if (!isUnhandled(outcome) && !isExhausted(outcome))
+          return answerOf(answer, this.#explained(partitionId, outcome), timeoutMs);
         attempts.push(outcome);
       }
       if (attempts.some(mayHaveCapacitySoon)) {
@@ -316,6 +323,17 @@ export class CommandSender {
     if (outcome.kind === 'accepted' && outcome.position !== undefined) {
       caller.answered?.(partitionId, outcome.position);
     }
+  }
+
+  /**
+   * Names the cause of a timeout whose leader is gone. Clients repeat a call that has exceeded its deadline, although this one may
+   * be on the log.
+   */
+  #explained(partitionId: number, outcome: CommandOutcome): CommandOutcome {
+    const isTimeout = outcome.kind === 'failed' && outcome.code === 'TIMEOUT';
+    return isTimeout && this.partitions.current()?.hasLeader(partitionId) !== true
+      ? leaderLost(partitionId)
+      : outcome;
   }
 
   /** Waits until the partition has a leader. */

@@ -22,6 +22,7 @@ export interface RoutingTable extends PartitionTable {
 export class Partitions {
   #topology: ClusterTopology | undefined;
   #table: RoutingTable | undefined;
+  #lastKnown: RoutingTable | undefined;
 
   constructor(private readonly bus: Bus) {}
 
@@ -31,8 +32,14 @@ export class Partitions {
     if (topology !== this.#topology) {
       this.#topology = topology;
       this.#table = topology === undefined ? undefined : routingTableOf(topology);
+      this.#lastKnown = this.#table ?? this.#lastKnown;
     }
     return this.#table;
+  }
+
+  /** Returns the current routing table or, while no broker is heard, the last one. */
+  lastKnown(): RoutingTable | undefined {
+    return this.current() ?? this.#lastKnown;
   }
 }
 

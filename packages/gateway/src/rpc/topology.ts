@@ -1,7 +1,6 @@
 /** Topology: the cluster as this gateway sees it. It never fails; an unknown cluster is empty (spec 01 §6). */
 import type { PartitionTopology } from '@grevy/protocol';
 import { type Partition, PartitionBrokerHealth, PartitionBrokerRole } from '../grpc/messages.js';
-import { reportedVersion } from '../reported-version.js';
 import type { UnaryRpc } from './unary-rpc.js';
 
 export const topologyRpc: UnaryRpc<'Topology'> = {
@@ -16,13 +15,13 @@ export const topologyRpc: UnaryRpc<'Topology'> = {
         zone: '',
         host: broker.host,
         port: broker.port,
-        version: reportedVersion(broker.version, cluster),
+        version: broker.version,
         partitions: broker.partitions.map(toPartition),
       })),
       clusterSize: cluster?.clusterSize ?? 0,
       partitionsCount: cluster?.partitionsCount ?? 0,
       replicationFactor: cluster?.replicationFactor ?? 0,
-      gatewayVersion: reportedVersion(settings.gatewayVersion, cluster),
+      gatewayVersion: settings.gatewayVersion,
       clusterId: settings.clusterId,
     };
   },

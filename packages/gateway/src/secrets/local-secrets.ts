@@ -11,7 +11,7 @@ import {
   secretPathOf,
   secretVariableOf,
 } from '@grevy/runtime/secret-layout';
-import { UndecodableText } from '@grevy/runtime/text-file';
+import { UndecodableText } from '@grevy/protocol/text';
 import { MAX_SECRET_BYTES } from '../limits.js';
 import type { SecretOutcome, SecretSettings, SecretSource } from './secret-source.js';
 

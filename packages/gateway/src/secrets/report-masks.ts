@@ -2,16 +2,9 @@
  * Finds the secrets to mask in a worker's report on a job (ADR 225). A gateway knows them for the jobs that it has delivered
  * since its start, and asks the partition about all other jobs.
  */
-import {
-  EMPTY_DOCUMENT,
-  type Key,
-  NO_JOB_RESULT,
-  NO_KEY,
-  partitionOfKey,
-  VALUE_TYPES,
-} from '@grevy/protocol';
+import { EMPTY_DOCUMENT, type Key, NO_JOB_RESULT, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import type { Caller } from '../caller.js';
-import { secretOfJobUnreadable, UpgradeNotFinishedError } from '../errors.js';
+import { secretOfJobUnreadable } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { MIN_MASKED_TENANT_SECRET_LENGTH } from '../limits.js';
 import type { CommandSender } from '../routing/command-sender.js';
@@ -19,6 +12,7 @@ import type { Tenants } from '../tenants.js';
 import type { JobSecrets } from './job-secrets.js';
 import { type Mask, NO_MASK, ReportMask } from './report-mask.js';
 import type { SecretStore } from './secret-store.js';
+import { newCommand } from '../routing/record-command.js';
 
 interface MaskedReport {
   readonly jobKey: GivenKey;
@@ -60,12 +54,7 @@ export class ReportMasks {
       return send(NO_MASK);
     const known = this.jobSecrets.maskOf(jobKey);
     if (known !== undefined) return send(known);
-    return this.#maskFromPartition(jobKey, report, caller)
-      .catch((error: unknown) => {
-        if (error instanceof UpgradeNotFinishedError) return this.#maskOfTenants(caller);
-        throw error;
-      })
-      .then(send);
+    return this.#maskFromPartition(jobKey, report, caller).then(send);
   }
 
   async #maskFromPartition(
@@ -73,12 +62,8 @@ export class ReportMasks {
     { ignoresLease }: MaskedReport,
     caller: Caller,
   ): Promise<Mask> {
-    const query = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', reportedJobKey });
-    const { value } = await this.commands.sendTo(
-      partitionOfKey(reportedJobKey),
-      { valueType: 'JOB_QUEUE', intent: 'QUERY', key: NO_KEY, value: query },
-      caller,
-    );
+    const command = newCommand('JOB_QUEUE', 'QUERY', { tenantId: '', jobType: '', reportedJobKey });
+    const { value } = await this.commands.sendTo(partitionOfKey(reportedJobKey), command, caller);
     if (value.hasJobEnded) return WITHOUT_TEXT;
     if (value.tenantId === '') return this.#maskOfTenants(caller);
     const secrets = await Promise.all(

@@ -9,7 +9,14 @@ export const CANCELED_AT = 100;
 export const canceled = (elementId: string, fields = {}) => ({
   ...{ key: 2, scopeKey: ROOT_KEY, elementId, type: 'TASK', since: 10, variables: [] },
   ...{ sequenceFlowIds: [], wasTerminating: false, jobs: [], incident: null, userTask: null },
-  ...{ called: null, subscriptions: [], completions: [] },
+  ...{
+    called: null,
+    subscriptions: [],
+    completions: [],
+    timers: null,
+    wasRescheduled: false,
+    jobPriority: 0,
+  },
   ...fields,
 });
 
@@ -43,7 +50,7 @@ export function planOf(lines: string, history = {}, rerunElementIds = [], facts 
     ...history,
     details: {
       ...{ migratedAt: 0, changedWhileSuspended: null, cancelListeners: [], finishedSteps: [] },
-      ...{ steps: [], hasMoreSteps: false, ...history.details },
+      ...{ steps: [], hasMoreSteps: false, unknownProgressBefore: 0, ...history.details },
     },
   };
   const xml = modelToXml(`process p\n${lines.replaceAll(';', '\n')}`);
@@ -55,6 +62,7 @@ export function planOf(lines: string, history = {}, rerunElementIds = [], facts 
     version: 1,
     linkedKeys: [],
     since: [],
+    upgradeObstacle: undefined,
     ...facts,
   });
   const named = ({ kind, elementId }) => (elementId === null ? kind : `${kind} ${elementId}`);

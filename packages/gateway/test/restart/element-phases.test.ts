@@ -1,4 +1,5 @@
 // Where a restart puts a canceled element, and how that element then differs from its source (spec 30 §7.6).
+import { requiredFeatureLevel, restartInstruction, VALUE_TYPES } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { canceled, incident, job, listener, planAt, planOf, ran, root } from './canceled-instance.js';
 
@@ -17,7 +18,8 @@ const OPEN = { jobs: [job({ open: 1 })] };
 const DONE = { jobs: [job({ completed: 1 })] };
 const MAPPING = incident('IO_MAPPING_ERROR');
 const EXPRESSION = incident('EXTRACT_VALUE_ERROR');
-const OPEN_TASK = { userTask: { isCompleted: false, assignee: '' } };
+const taskOf = (assignee: string) => ({ userTask: { isCompleted: false, attributes: { assignee } } });
+const OPEN_TASK = taskOf('');
 const subscribed = (elementId: string, hasReceived: boolean) => ({
   subscriptions: [{ elementId, messageName: 'm', correlationKey: '1', hasReceived }],
 });
@@ -195,36 +197,75 @@ it.each([
   expect(planAt(element, evidence).differs).toEqual(kinds.map((kind) => `${kind} e`));
 });
 
-it.each([
-  [TASK, 'ada', true],
-  [TASK, '', false],
-  ['userTask', 'ada', false],
-])('says whether %s keeps the assignee "%s"', (element, assignee, isKept) => {
-  const [{ message }] = planAt(element, { userTask: { isCompleted: false, assignee } }).differences;
-  expect(message.includes('only its assignee is kept')).toBe(isKept);
+describe('an open task', () => {
+  const LISTENED = `${TASK} taskListeners=assigning`;
+  const CREATING = { jobs: [listener('CREATING', { open: 1 })] };
+
+  it.each([
+    ['has one', taskOf('ada'), true],
+    ['was unassigned', OPEN_TASK, true],
+    ['was being created', { ...OPEN_TASK, ...CREATING }, false],
+    ['awaited its first one', { ...OPEN_TASK, jobs: [listener('ASSIGNING', { open: 1 })] }, false],
+    ['awaited a later one', { ...OPEN_TASK, jobs: [listener('ASSIGNING', { completed: 2, open: 1 })] }, true],
+  ])('keeps its assignee or not if it %s', (_, evidence, isKept) => {
+    expect(planAt(LISTENED, evidence).restored('e').keptAttributes.includes('assignee')).toBe(isKept);
+  });
+
+  it('is refused if an earlier restart was still creating it', () => {
+    expect(planAt(LISTENED, { ...OPEN_TASK, ...CREATING, isRestored: true }).refuses).toEqual([
+      'IN_TRANSITION e',
+    ]);
+  });
 });
 
-describe('a timer that has fired', () => {
+it.each([
+  ['a task', TASK, { userTask: { isCompleted: false, assignee: 'ada' } }, {}, ['REJECTED e']],
+  ['a lock', JOB, OPEN, { messageLock: { holderKey: null } }, ['REJECTED']],
+  ['a timer', `${CATCH} timeDuration=P1D`, { wasRescheduled: undefined }, {}, ['INCOMPLETE_HISTORY e']],
+  ['no job', JOB, OPEN, {}, []],
+])('refuses %s that a broker of 1.7 reports during an upgrade', (_, element, evidence, history, refuses) => {
+  const elements = [root(), canceled('e', evidence)];
+  const plan = planOf(`s: startEvent; f: s -> e; e: ${element}`, { elements, ...history }, [], {
+    upgradeObstacle: 'broker 2 runs an older version',
+  });
+  expect(plan.refuses).toEqual(refuses);
+  for (const { message } of plan.refusals) expect(message).toContain('while broker 2 runs an older version.');
+  expect(plan.restored('e')).toMatchObject({ timers: [], keptAttributes: [], keepsJobPriority: false });
+  // The plan reaches the command from another thread.
+  const restart = restartInstruction.create(structuredClone(plan.start));
+  const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({ restart });
+  expect(
+    requiredFeatureLevel({ valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATE', value }),
+  ).toBeLessThan(13);
+});
+
+describe('in the history of a release before 2.0, a timer that has fired', () => {
   const TIMER = 'timeDuration=P1D cancelActivity=false';
   const FIRED = ran('b');
 
   it.each([
     ['does not fire again', TIMER, [FIRED], ['b']],
-    ['fires again if it is a cycle', 'timeCycle=R/P1D cancelActivity=false', [FIRED], []],
+    ['fires again if it is an endless cycle', 'timeCycle=R/P1D cancelActivity=false', [FIRED], []],
     ['fires again if it interrupts', 'timeDuration=P1D', [FIRED], []],
     ['fires if that was before the activation', TIMER, [ran('b', { lastActivation: 5 })], []],
-    ['fires if it may have been that of an ended instance', TIMER, [FIRED, ran('e')], []],
-    ['fires if that was in another version', TIMER, [ran('b', { isOfVersion: false })], []],
   ])('on a boundary %s', (_, event, runs, ended) => {
     const plan = planAt(`${JOB}; b: boundaryEvent attachedTo=e ${event}`, OPEN, { runs });
     expect(plan.restored('e').endedEventIds).toEqual(ended);
     expect(plan.differs).toEqual(ended.length === 0 ? ['TIMER b'] : []);
   });
 
-  it('fires for each of two instances of its activity', () => {
-    const elements = [root(), canceled('e', OPEN), canceled('e', { ...OPEN, key: 3 })];
-    const plan = planAt(`${JOB}; b: boundaryEvent attachedTo=e ${TIMER}`, {}, { elements, runs: [FIRED] });
-    expect(plan.start.elements.flatMap(({ endedEventIds }) => endedEventIds)).toEqual([]);
+  const TWO = [root(), canceled('e', OPEN), canceled('e', { ...OPEN, key: 3 })];
+  it.each([
+    ['is a cycle with repetitions', 'timeCycle=R3/P7D cancelActivity=false', {}, { runs: [FIRED] }],
+    ['is a computed cycle', 'timeCycle="=fees" cancelActivity=false', {}, { runs: [FIRED] }],
+    ['may have been that of an ended instance', TIMER, {}, { runs: [FIRED, ran('e')] }],
+    ['may have been that of another instance', TIMER, {}, { runs: [FIRED], elements: TWO }],
+    ['may have done so in another version', TIMER, {}, { isMigrated: true }],
+    ['may have done so before an earlier restart', TIMER, { isRestored: true }, {}],
+    ['was rescheduled', 'timeDuration=P1D', { wasRescheduled: true }, {}],
+  ])('is refused by name if it %s', (_, event, evidence, history) => {
+    const plan = planAt(`${JOB}; b: boundaryEvent attachedTo=e ${event}`, { ...OPEN, ...evidence }, history);
+    expect(plan.refuses).toEqual(['INCOMPLETE_HISTORY b']);
   });
 });
 

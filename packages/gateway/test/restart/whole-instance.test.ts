@@ -15,8 +15,7 @@ it.each([
   [{ hasRuntimeInstructions: true }, ['START_INSTRUCTIONS'], []],
   [{ isMigrated: true }, [], ['MIGRATED']],
   [{ wasSuspended: true }, [], ['SUSPENDED']],
-  [{ messageLock: { holderKey: null } }, [], ['MESSAGE_LOCK']],
-  [{ messageLock: { holderKey: '7' } }, ['CORRELATION_KEY_TAKEN'], ['MESSAGE_LOCK']],
+  [{ messageLock: { correlationKey: 'A-1' } }, [], []],
 ])('a history with %j has the refusals %j and the differences %j', (history, refuses, differs) => {
   expect(planAt(JOB, OPEN, history)).toMatchObject({ refuses, differs });
 });
@@ -91,31 +90,41 @@ describe('compensations', () => {
     });
   });
 
+  it('are not restored for a step inside a compensation handler that has finished', () => {
+    const model = `s: startEvent; f: s -> e; e: ${JOB}; book: ${JOB}; b: boundaryEvent attachedTo=book compensatedBy=undo
+      undo: subProcess forCompensation=true {; begin: startEvent; refund: ${JOB}; g: begin -> refund
+        c: boundaryEvent attachedTo=refund compensatedBy=reclaim; reclaim: ${JOB} forCompensation=true; }`;
+    const steps = [
+      { key: 10, scopeKey: 1, elementId: 'book', completedAt: 20 },
+      { key: 11, scopeKey: 1, elementId: 'b', completedAt: 21 },
+      { key: 12, scopeKey: 1, elementId: 'undo', completedAt: 23 },
+      { key: 13, scopeKey: 12, elementId: 'refund', completedAt: 22 },
+    ];
+    const runs = steps.map(({ elementId }) => ran(elementId));
+
+    expect(
+      planOf(model, { elements: [root(), canceled('e', OPEN)], runs, details: { steps } }),
+    ).toMatchObject({
+      refuses: [],
+      start: { completedActivities: [] },
+    });
+  });
+
   it('are restored for the steps that have completed since a migration', () => {
     expect(plan(['plain', 'book'], { migratedAt: 21 }).start.completedActivities).toHaveLength(1);
   });
 
-  it.each([
-    [{ migratedAt: 50 }, {}],
-    [{ migratedAt: null }, {}],
-    [{ hasMoreSteps: true }, {}],
-    [{}, { since: undefined }],
-  ])('are lost with %j %j only if that is accepted', (details, facts) => {
-    expect(plan(['plain', 'book'], details, facts).refuses).toEqual(['COMPENSATION_LOST book']);
-    expect(plan(['plain', 'book'], details, { ...facts, acceptLostCompensation: true })).toMatchObject({
-      refuses: [],
-      differs: ['COMPENSATION_LOST book'],
-      start: { completedActivities: [] },
-    });
-  });
-});
-
-it('says during an upgrade that it knows neither the missed messages nor other uses of the business ID', () => {
-  const history = { businessId: 'A-1', elements: [root(), canceled('e')] };
-  const plan = planOf('s: startEvent; f: s -> e; e: receiveTask message=m correlationKey="=1"', history, [], {
-    since: undefined,
-  });
-  expect(plan.differs).toEqual(['BUSINESS_ID_REUSED', 'EVENTS_MISSED e']);
+  it.each([{ migratedAt: 50 }, { migratedAt: null }, { hasMoreSteps: true }])(
+    'are lost with %j only if that is accepted',
+    (details) => {
+      expect(plan(['plain', 'book'], details).refuses).toEqual(['COMPENSATION_LOST book']);
+      expect(plan(['plain', 'book'], details, { acceptLostCompensation: true })).toMatchObject({
+        refuses: [],
+        differs: ['COMPENSATION_LOST book'],
+        start: { completedActivities: [] },
+      });
+    },
+  );
 });
 
 describe('variables', () => {
@@ -180,7 +189,7 @@ describe('a restart from the beginning', () => {
     [
       'none that would replace a message',
       ONE,
-      { ...MIGRATED, ...began('old'), messageLock: { holderKey: null } },
+      { ...MIGRATED, ...began('old'), messageLock: { correlationKey: 'A-1' } },
       undefined,
     ],
     ['the beginning of an earlier source', TWO, { continuation: { hasFirstVariables: true } }, 's'],

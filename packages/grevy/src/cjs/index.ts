@@ -1,6 +1,6 @@
 /**
- * The CommonJS entry point for `require('grevy')`. The server consists of ES modules, which older versions of Node.js can load
- * only with `import()`.
+ * The CommonJS entry point for `require('grevy')`. The server consists of ES modules, which test runners with their own
+ * `require` can load only with `import()`.
  */
 import type * as Modules from '../index.js';
 

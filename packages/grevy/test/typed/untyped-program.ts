@@ -36,8 +36,7 @@ client.openWorker({ type: 'a', handler: (job) => (job.retries ? Promise.resolve(
 await client.call<'Topology'>('Topology', {});
 await client.publishMessage({ name, variables: '{}' });
 
-type GrpcCall = keyof grevy.UnaryCalls | keyof grevy.ServerStreamingCalls;
-declare const counts: Record<GrpcCall | grevy.UserTaskCallName | grevy.SuspensionCallName, number>;
+declare const counts: Record<grevy.CallName, number>;
 export const metrics: grevy.ClientMetrics = { callEnded: ({ call }) => void counts[call]++ };
 declare const mocked: Pick<HttpResponse, 'status' | 'reason' | 'headers' | 'body' | 'header' | 'text'>;
 export const httpResponse: HttpResponse = mocked;

@@ -1,7 +1,7 @@
 /** Opens the bundle in a folder. Every file is compared with its checksum first, so damage shows before anything is sent. */
 import { stat } from 'node:fs/promises';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { MAX_MANIFEST_BYTES } from '../limits.js';
 import { type Bundle, BundleError, type BundleLists, type ListName } from './bundle.js';
 import {
@@ -109,13 +109,12 @@ async function* readList<Name extends ListName>(
   name: Name,
 ): AsyncGenerator<BundleLists[Name]> {
   const file = LIST_FILES[name];
-  const decoder = new TextDecoder('utf-8', { fatal: true });
   let number = 0;
   for await (const line of folder.lines(file, lists[name])) {
     number++;
     let item: BundleLists[Name];
     try {
-      item = await LINE_READERS[name](JSON.parse(decoder.decode(line)), folder);
+      item = await LINE_READERS[name](JSON.parse(decodeText(line)), folder);
     } catch (error) {
       throw error instanceof BundleError ? error : invalid(folder, `line ${number} of ${file}`, error);
     }

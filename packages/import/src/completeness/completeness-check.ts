@@ -13,7 +13,6 @@ import {
   type ResourceEntry,
   type ValueType,
 } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding, Hierarchy, SourceSummary } from '../bundle/bundle-item.js';
 import { MAX_CHECKED_PLACES } from '../limits.js';
 import { DeployedResources } from '../readers/deployed-resources.js';
@@ -85,11 +84,11 @@ export class CompletenessCheck {
   ofHierarchy({ rootKey, entries }: Hierarchy): readonly Finding[] {
     if (!this.#evidence.exists) return [NO_EVIDENCE];
     const elements = entries.flatMap(({ type, value }) => (type === 'ELEMENT_INSTANCE' ? [value] : []));
-    const tokens = groupBy(
+    const tokens = Map.groupBy(
       entries.flatMap(({ type, value }) => (type === 'WAITING_TOKENS' ? [value] : [])),
       ({ scopeKey }) => scopeKey,
     );
-    const places = [...groupBy(elements, ({ value }) => value.processDefinitionKey)].map(([key, own]) =>
+    const places = [...Map.groupBy(elements, ({ value }) => value.processDefinitionKey)].map(([key, own]) =>
       this.#place(
         key,
         own,
@@ -220,7 +219,7 @@ export class CompletenessCheck {
     entries: readonly InstanceEntry[],
   ): readonly Finding[] {
     if (this.source.reader === 'grevy') return [];
-    const triggers = groupBy(
+    const triggers = Map.groupBy(
       entries.flatMap(({ type, value }) => (type === 'EVENT_TRIGGER' ? [value] : [])),
       ({ scopeKey }) => scopeKey,
     );

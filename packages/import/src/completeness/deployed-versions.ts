@@ -4,7 +4,6 @@
  */
 import { type ExecutableProcess, type Reference, type ReferenceKind, referencesOf } from '@grevy/bpmn';
 import { type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { ResourceData, ResourceVersion } from '../readers/deployed-resources.js';
 
 export class DeployedVersions {
@@ -12,7 +11,7 @@ export class DeployedVersions {
   readonly #byId: ReadonlyMap<string, readonly ResourceVersion[]>;
 
   constructor(versions: Iterable<ResourceVersion>) {
-    this.#byId = groupBy(
+    this.#byId = Map.groupBy(
       [...versions].sort((a, b) => a.key - b.key),
       ({ kind, tenantId, id }) => `${kind} ${tenantId} ${id}`,
     );

@@ -1,6 +1,7 @@
 /** Checks the dependencies of the elements that have yet to run: resources, buffered messages and cluster variables (ADR 217). */
 import { type Reference, type ReferenceKind, referencesOfElement } from '@grevy/bpmn';
 import { DEFAULT_TENANT_ID, type Key, type ValueOf, type ValueType } from '@grevy/protocol';
+import { lossyText } from '@grevy/protocol/text';
 import type { Finding, SourceSummary } from '../bundle/bundle-item.js';
 import type { DeployedResources, ResourceVersion } from '../readers/deployed-resources.js';
 import { finding, type FindingKind } from '../readers/findings.js';
@@ -130,10 +131,7 @@ export class ModelNeeds {
           `'${resourceName}' is from --models, and may differ from the version that the source has.`,
         ),
       );
-    if (
-      !this.evidence.showsAll('CLUSTER_VARIABLE') &&
-      /camunda\s*\.\s*vars/.test(new TextDecoder().decode(resource))
-    )
+    if (!this.evidence.showsAll('CLUSTER_VARIABLE') && /camunda\s*\.\s*vars/.test(lossyText(resource)))
       findings.push(
         this.unseen(
           'unseen-state',

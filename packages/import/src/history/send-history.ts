@@ -1,5 +1,6 @@
 /** Sends history to a running server, one request at a time and at a limited rate (spec 37 §8). */
 import { HISTORY_IMPORT_PATH, IMPORT_PATHS, type HistoryRetention, type Hold } from '@grevy/api';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { DEFAULT_HISTORY_RATE, HISTORY_REQUEST_ENTRIES, HISTORY_REQUEST_LENGTH } from '../limits.js';
 import { ImportError } from '../target/import-error.js';
 import { ServerError, type ServerConnection } from '../target/server-connection.js';
@@ -78,8 +79,7 @@ function* requestsOf(
 }
 
 function isAboutSize(error: unknown): boolean {
-  return (
-    error instanceof ServerError &&
-    (error.status === 413 || /\b(?:too large|exceeds?|size)\b/i.test(error.message))
-  );
+  if (!(error instanceof ServerError)) return false;
+  const kind = errorReasonOf(error.message)?.kind;
+  return error.status === 413 || kind === 'COMMAND_TOO_LARGE' || kind === 'BATCH_TOO_LARGE';
 }

@@ -18,7 +18,6 @@ import {
   type ResourceEntry,
   type ValueOf,
 } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding } from '../bundle/bundle-item.js';
 import { finding } from './findings.js';
 
@@ -47,35 +46,25 @@ export interface NamedVersion extends ResourceVersion {
   readonly checksum: Uint8Array;
 }
 
-/** The deployed resources as plain data, so that an incremental read can save them. */
-export interface ResourceData {
-  readonly entries: Map<Key, DeployedEntry>;
-  readonly decisions: Map<Key, ValueOf<'DECISION'>>;
-  readonly startTimers: Map<Key, EntryOf<'TIMER'>>;
-  readonly highestVersions: Map<string, DeletedVersion>;
+/** The deployed resources. The class has no methods, because an incremental read saves and loads only its fields. */
+export class ResourceData {
+  readonly entries = new Map<Key, DeployedEntry>();
+  readonly decisions = new Map<Key, ValueOf<'DECISION'>>();
+  readonly startTimers = new Map<Key, EntryOf<'TIMER'>>();
+  readonly highestVersions = new Map<string, DeletedVersion>();
   /** Definitions whose deletion waits for their instances. */
-  readonly deleting: Set<Key>;
+  readonly deleting = new Set<Key>();
   /** The resource versions that the source's records refer to, but whose files have not been found. */
-  readonly named: Map<Key, NamedVersion>;
+  readonly named = new Map<Key, NamedVersion>();
   /** The files that `--models` has added, and that no checksum of the source confirms. */
-  readonly unverified: Set<Key>;
+  readonly unverified = new Set<Key>();
 }
 
 export class DeployedResources {
   /** The parsed models by key. The value is undefined for a file that Grevy cannot parse; the bundle check reports why. */
   readonly #models = new Map<Key, ExecutableProcess | undefined>();
 
-  constructor(
-    readonly data: ResourceData = {
-      entries: new Map(),
-      decisions: new Map(),
-      startTimers: new Map(),
-      highestVersions: new Map(),
-      deleting: new Set(),
-      named: new Map(),
-      unverified: new Set(),
-    },
-  ) {}
+  constructor(readonly data = new ResourceData()) {}
 
   /** Adds a process definition. Its checksum is dropped, because not every source has it and the import computes it anyway. */
   addProcess(value: ValueOf<'PROCESS'>, createdMs = 0): void {
@@ -171,13 +160,13 @@ export class DeployedResources {
   *items(usedKeys: ReadonlySet<Key>): Generator<BundleItem, readonly Finding[]> {
     const findings: Finding[] = [];
     const deletedVersions = new Map(this.data.highestVersions);
-    const decisions = groupBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
+    const decisions = Map.groupBy(this.data.decisions.values(), (each) => each.decisionRequirementsKey);
     // Only the start timers from one partition are kept. After a version is deleted, every partition has a copy of the previous
     // version's timers, and each imported copy would start an instance (spec 14 §5).
     const ownTimers = [...this.data.startTimers.values()].filter(
       ({ key }) => partitionOfKey(key) === IMPORT_PARTITION_ID,
     );
-    const timers = groupBy(ownTimers, (each) => each.value.processDefinitionKey);
+    const timers = Map.groupBy(ownTimers, (each) => each.value.processDefinitionKey);
     const kept = [...this.data.entries]
       .filter(([key]) => !this.data.deleting.has(key) || usedKeys.has(key))
       .sort(([a], [b]) => a - b);

@@ -1,10 +1,6 @@
 /** Rules about model elements that several readers share. */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 
-export function joinsTokens({ elementType }: FlowNode): boolean {
-  return elementType === 'PARALLEL_GATEWAY' || elementType === 'INCLUSIVE_GATEWAY';
-}
-
 /**
  * Returns whether the element is activated by a message, a signal or a BPMN error. Such an element stores the variables of that
  * trigger until its activation finishes.

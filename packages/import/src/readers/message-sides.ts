@@ -3,7 +3,6 @@
  * 12 §12.3). This file tracks the latter copies, and matches them with their instances.
  */
 import { type Key, keyToText } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding } from '../bundle/bundle-item.js';
 import { finding } from './findings.js';
 import { entriesOfType, putEntry, type RunningInstance } from './running-instances.js';
@@ -23,7 +22,7 @@ export class MessageSides {
   readonly #byInstance: Map<Key, MessageSide[]>;
 
   constructor(sides: Iterable<MessageSide>) {
-    this.#byInstance = groupBy(sides, ({ processInstanceKey }) => processInstanceKey);
+    this.#byInstance = Map.groupBy(sides, ({ processInstanceKey }) => processInstanceKey);
   }
 
   /**
@@ -34,7 +33,7 @@ export class MessageSides {
     const sides = this.#byInstance.get(key);
     if (sides === undefined) return [];
     this.#byInstance.delete(key);
-    const byElement = groupBy(sides, ({ elementInstanceKey }) => elementInstanceKey);
+    const byElement = Map.groupBy(sides, ({ elementInstanceKey }) => elementInstanceKey);
     for (const element of elements) {
       for (const entry of entriesOfType(element, 'MESSAGE_SUBSCRIPTION')) {
         const { messageName, correlationKey } = entry.value;

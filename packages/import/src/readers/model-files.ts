@@ -3,7 +3,6 @@ import { readdir, readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import type { ReferenceKind } from '@grevy/bpmn';
 import { type DeployedResource, readEachResource, type ReadFile, targetsIn } from '@grevy/engine/deployment';
-import { groupBy } from '@grevy/protocol/group-by';
 import { reasonOf } from '../records/record-files.js';
 import { UnreadableSource } from '../records/record-source.js';
 import type { NamedVersion } from './deployed-resources.js';
@@ -28,7 +27,7 @@ export class ModelFiles {
       this.rejections.push(`${path} is left out: ${rejection?.problems[0]?.message}`);
       return [];
     });
-    this.#byId = groupBy(candidates, ({ kind, id }) => `${kind} ${id}`);
+    this.#byId = Map.groupBy(candidates, ({ kind, id }) => `${kind} ${id}`);
   }
 
   /**
@@ -82,7 +81,10 @@ export class ModelFiles {
 }
 
 function readAlone(resourceName: string, resource: Uint8Array): ReadFile {
-  const options = { evaluation: { runtime: feelRuntimeAt(0) }, allowsStraightThroughLoops: true };
+  const options = {
+    evaluation: { runtime: feelRuntimeAt(0), isStored: true },
+    allowsStraightThroughLoops: true,
+  };
   return readEachResource([{ resourceName, resource }], options)[0] ?? {};
 }
 

@@ -10,7 +10,6 @@ import {
   USER_TASK_JOB_TYPE,
   userTaskOfHeaders,
 } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding } from '../bundle/bundle-item.js';
 import type { DeployedResources } from './deployed-resources.js';
 import { finding, type FindingKind } from './findings.js';
@@ -154,7 +153,7 @@ export class RunningInstances {
     resources: DeployedResources,
     inspect: (instance: RunningInstance) => readonly Finding[] = () => [],
   ): Generator<BundleItem, void> {
-    const hierarchies = groupBy(this.#instances.values(), ({ key }) => this.#rootOf(key));
+    const hierarchies = Map.groupBy(this.#instances.values(), ({ key }) => this.#rootOf(key));
     for (const [rootKey, instances] of [...hierarchies].sort(([a], [b]) => a - b)) {
       const findings = instances.flatMap((instance) => [
         ...instance.findings,

@@ -2,7 +2,7 @@
 import { createReadStream } from 'node:fs';
 import { pipeline, Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
-import { encodingOf } from '@grevy/runtime/text-file';
+import { markedEncoding, UndecodableText } from '@grevy/protocol/text';
 import { MAX_RECORD_TEXT_LENGTH } from '../limits.js';
 
 export interface JsonItem {
@@ -45,11 +45,16 @@ function splitterFor(start: string): Splitter {
 
 const withoutListStart = (start: string): string => start.replace(LIST_START, '');
 
+/** Decodes the file piece by piece, because it may be larger than the longest string. */
 async function* textOf(path: string): AsyncGenerator<string, void> {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   for await (const bytes of decompressed(createReadStream(path))) {
-    decoder ??= new TextDecoder(encodingOf(bytes), { fatal: true });
-    yield decoder.decode(bytes, { stream: true });
+    decoder ??= new TextDecoder(markedEncoding(bytes), { fatal: true });
+    try {
+      yield decoder.decode(bytes, { stream: true });
+    } catch {
+      throw new UndecodableText(`it is not saved as ${decoder.encoding.toUpperCase()}`);
+    }
   }
 }
 

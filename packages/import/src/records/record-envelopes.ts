@@ -1,7 +1,7 @@
 /**
  * Extracts records from the envelopes that tools put around them: dumps of Elasticsearch and Kafka, and the log that zdb prints.
  */
-import { canonicalJson, elementsOf, membersOf, type Members } from '@grevy/protocol';
+import { elementsOf, type Members, membersOf, wholeJson } from '@grevy/protocol';
 
 export interface FoundRecord {
   /** The record as canonical JSON. */
@@ -12,7 +12,7 @@ export interface FoundRecord {
 /** Extracts the records from a text. Returns undefined if the text is neither a record nor a known envelope of records. */
 export function recordsIn(text: string): readonly FoundRecord[] | undefined {
   // Kafka's console consumer can print the key, the offset and more before the value, each followed by a tab.
-  const json = objectJson(text) ?? objectJson(text.slice(text.lastIndexOf('\t') + 1));
+  const json = wholeJson(text, 'OBJECT') ?? wholeJson(text.slice(text.lastIndexOf('\t') + 1), 'OBJECT');
   return json === undefined ? undefined : unwrapped(json);
 }
 
@@ -21,15 +21,9 @@ export function totalHitsOf(text: string): number {
   const total = /"hits"\s*:\s*\{\s*"total"\s*:\s*(?:\{\s*"value"\s*:\s*)?(\d+)/.exec(text);
   // Check that `hits` is a top-level member. The regular expression alone could also match a search response that is stored in a
   // record's variable.
-  return total === null || membersOf(objectJson(text) ?? '{}').get('hits') === undefined
+  return total === null || membersOf(wholeJson(text, 'OBJECT') ?? '{}').get('hits') === undefined
     ? 0
     : Number(total[1]);
-}
-
-function objectJson(text: string): string | undefined {
-  const result = canonicalJson(text);
-  const isWhole = result.kind === 'value' && result.type === 'OBJECT' && text.slice(result.end).trim() === '';
-  return isWhole ? result.text : undefined;
 }
 
 function unwrapped(json: string): readonly FoundRecord[] | undefined {

@@ -7,7 +7,7 @@ import { closeSync, openSync, readSync, unlinkSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateRawSync, inflateRawSync } from 'node:zlib';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { messageOf } from '@grevy/protocol/message-of';
 import { MAX_MERGED_RUNS, MAX_SORTED_IN_MEMORY } from '../limits.js';
 import { UnreadableSource } from './record-source.js';

@@ -1,4 +1,5 @@
 /** Copies documents between servers through the `/v2` REST API. Each document keeps its id and its content hash (spec 37 §5). */
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { DocumentReference, DocumentSource } from '../bundle/document-references.js';
 import { sha256Of } from '../bundle/folder-writer.js';
 import { type ServerConnection, ServerError } from './server-connection.js';
@@ -68,7 +69,7 @@ export async function problemOfStore(server: ServerConnection, storeId: string):
     await server.send({ method: 'GET', path: `/documents/none${queryOf({ storeId })}` });
   } catch (error) {
     if (!isAboutTheDocument(error)) throw error;
-    if (error.message.startsWith('Document store')) return error.message;
+    if (errorReasonOf(error.message)?.kind === 'UNKNOWN_DOCUMENT_STORE') return error.message;
   }
   return undefined;
 }

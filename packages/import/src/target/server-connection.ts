@@ -3,6 +3,7 @@ import type { SearchPage } from '@grevy/api';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { requestedPauseMs } from '@grevy/runtime/outgoing';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { isObject } from '../bundle/json-fields.js';
 import { FIRST_RETRY_PAUSE_MS, MAX_RETRY_MS, MAX_RETRY_PAUSE_MS, SEARCH_PAGE_ITEMS } from '../limits.js';
 import { type ImportTransport, NoResponseError, type TransportRequest } from './transport.js';
@@ -23,9 +24,9 @@ export class ServerError extends Error {
   }
 }
 
-/** Returns whether the server's read model is disabled. Such a server rejects all searches with 403, or with 503 before 1.2. */
+/** Returns whether the server's read model is disabled. Such a server rejects all searches with 403. */
 export function lacksReadModel(error: unknown): error is ServerError {
-  return error instanceof ServerError && error.message.includes('grevy.readModel.enabled');
+  return error instanceof ServerError && errorReasonOf(error.message)?.kind === 'NO_READ_MODEL';
 }
 
 /**
@@ -99,9 +100,7 @@ export class ServerConnection {
   /** Returns whether to retry. An address that has never responded is not retried, because it is most likely mistyped. */
   #isTransient(error: unknown): error is Error {
     if (error instanceof NoResponseError) return this.#hasResponded;
-    return (
-      error instanceof ServerError && TRANSIENT_STATUSES.includes(error.status) && !lacksReadModel(error)
-    );
+    return error instanceof ServerError && TRANSIENT_STATUSES.includes(error.status);
   }
 }
 

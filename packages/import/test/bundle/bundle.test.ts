@@ -105,6 +105,8 @@ const user = {
   email: '',
   passwordHash: '{bcrypt}$2a$10$secret',
   usernameUse: 'NONE',
+  clearedFields: [],
+  expected: '',
 };
 const clusterVariable = VALUE_TYPES.CLUSTER_VARIABLE.value.create({
   name: 'limit',
@@ -228,7 +230,7 @@ describe('a bundle', () => {
   tableTest(['manifest.json', 'messages.jsonl'])('says that a garbled %s is at fault', async (file) => {
     const folder = await written();
     const valid = readFileSync(join(folder, file));
-    for (const copy of garbled(valid)) {
+    for (const copy of await garbled(valid)) {
       writeFileSync(join(folder, file), copy);
       await expect(openBundle(folder)).rejects.toThrow(/is damaged|is not a bundle|has the format version/);
     }

@@ -55,7 +55,7 @@ describe('files of records', () => {
     ['gzip', gzipSync(`${line(1)}\n${line(2)}\n`)],
   ])('are read or named in the error if they are garbled: %s', async (_, valid) => {
     const read = async (content) => positionsOf(await open([folderWith({ content })]));
-    for (const copy of garbled(valid))
+    for (const copy of await garbled(valid))
       await read(copy).catch((error: unknown) =>
         expect(error.message).toMatch(/grevy-records-|^The record at position/),
       );

@@ -92,7 +92,7 @@ function check({ tenants, lists = {}, source = [], partitions = [EMPTY, EMPTY], 
     search: async (path: string) => found[path.split('?')[0]] ?? [],
     async send({ path }) {
       const missing = path.endsWith('=known') ? "Document with id 'none'" : "Document store with id 'other'";
-      throw new ServerError(`${missing} does not exist`, 404, 'NOT_FOUND');
+      throw new ServerError(`${missing} does not exist; known are: known`, 404, 'NOT_FOUND');
     },
   };
   return checkBundle(bundle, server, { nowMs: 0, ...options });
@@ -198,7 +198,7 @@ it('says which entry the server has with another value', async () => {
 
 it.each([
   ['known', []],
-  ['other', ["Document store with id 'other' does not exist."]],
+  ['other', ["Document store with id 'other' does not exist; known are: known."]],
 ])('given a document of the store "%s", the check finds %j', async (storeId, reasons) => {
   const documents = [{ reference: { storeId, documentId: 'd' }, content: Buffer.of() }];
 

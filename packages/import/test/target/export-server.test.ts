@@ -3,6 +3,7 @@ import { IMPORT_PATHS } from '@grevy/api';
 import { SECURITY_PATH } from '@grevy/api/identity';
 import { keyToText, makeKey } from '@grevy/protocol';
 import { expect, it } from 'vitest';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { bundleInMemory, readWhole } from '../../src/index.js';
 import { exportServer, liftHold } from '../../src/target/export-server.js';
 import { ServerError } from '../../src/target/server-connection.js';
@@ -130,8 +131,8 @@ it.each([
   [tenants(true, 'north', 'south'), []],
   [tenants(false), []],
   [
-    { '/cluster-variables/search': new ServerError('Set grevy.readModel.enabled', 403, 'FORBIDDEN') },
-    [['unread-settings', 'could not be read: Set grevy.readModel.enabled']],
+    { '/cluster-variables/search': new ServerError(errorMessageOf('NO_READ_MODEL'), 403, 'FORBIDDEN') },
+    [['unread-settings', 'could not be read: This request needs secondary storage']],
   ],
   [
     {

@@ -61,6 +61,21 @@ describe('the plan for identity data', () => {
     expect(notes).toEqual({ 'users-without-password': ['ada'] });
   });
 
+  it('leaves out the members who are no users of a server that stores them, and lists them', () => {
+    const members = ['root', 'ada', 'stranger'].map((memberId): IdentityEntity => ({
+      type: 'MEMBERSHIP',
+      value: { containerType: 'ROLE', containerId: 'admin', memberType: 'USER', memberId },
+    }));
+    const { requests, notes } = planOf([user('ada'), ...members], [user('root')]);
+    expect(requests.map(([, path]) => path)).toEqual([
+      '/users',
+      '/roles/admin/users/root',
+      '/roles/admin/users/ada',
+    ]);
+    expect(notes['unknown-members']).toEqual(['stranger']);
+    expect(planOf(members, [], { storesUsers: false }).requests).toHaveLength(3);
+  });
+
   it('creates no user where a provider manages them', () => {
     expect(planOf([user('ada')], [], { storesUsers: false })).toMatchObject({
       requests: [],

@@ -49,7 +49,6 @@ describe('a request of an import', () => {
     ['connection refused', 'none'],
     ['Only administrators', problem(403, 'Only administrators')],
     ['Too many wrong passwords', problem(429, 'Too many wrong passwords')],
-    ['no read model', problem(503, 'This server has no read model (setting grevy.readModel.enabled).')],
   ])('fails at once with: %s', async (message, response) => {
     const { get, clock } = serverWith(response, OK);
     await expect(get()).rejects.toThrow(message);

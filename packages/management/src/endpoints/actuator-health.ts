@@ -83,7 +83,7 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
 
 function checksOf({ broker, gatewayState }: ObservedServer) {
   return {
-    gatewayStarted: () => gatewayHealth(gatewayState()),
+    gatewayStarted: () => ({ status: STATUS_OF_GATEWAY[gatewayState()] }),
     gatewayClusterAwareness: () => upOrDown((broker()?.bus.topology()?.brokers.length ?? 0) > 0),
     gatewayPartitionLeaderAwareness: () =>
       upOrDown(
@@ -97,17 +97,12 @@ function checksOf({ broker, gatewayState }: ObservedServer) {
   } satisfies Readonly<Record<string, HealthCheck>>;
 }
 
-function gatewayHealth(state: GatewayState): ComponentHealth {
-  switch (state) {
-    case 'INITIAL':
-    case 'STARTING':
-      return { status: 'DOWN' };
-    case 'RUNNING':
-      return { status: 'UP' };
-    case 'SHUTDOWN':
-      return { status: 'OUT_OF_SERVICE' };
-  }
-}
+const STATUS_OF_GATEWAY = {
+  INITIAL: 'DOWN',
+  STARTING: 'DOWN',
+  RUNNING: 'UP',
+  SHUTDOWN: 'OUT_OF_SERVICE',
+} as const;
 
 function memory(threshold: number): ComponentHealth {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();

@@ -7,6 +7,7 @@ import {
   NOT_FOUND,
   type Endpoint,
   type ManagementResponse,
+  problem,
 } from '../endpoint.js';
 import type { MissingPeriod } from './history.js';
 
@@ -110,8 +111,4 @@ async function answerTo(method: string, store: Backups, given: unknown): Promise
       return found === undefined ? problem(404, `Backup with id ${backupId} does not exist`) : json(found);
     }
   }
-}
-
-function problem(status: number, message: string): ManagementResponse {
-  return json({ message }, status);
 }

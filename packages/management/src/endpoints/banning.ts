@@ -5,7 +5,7 @@
 import { keyFromText, NO_KEY, partitionOfKey, type Key } from '@grevy/protocol';
 import type { ManagedBroker } from '../managed-broker.js';
 import type { ManagedCluster } from '../managed-cluster.js';
-import { json, NO_CONTENT, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
+import { NO_CONTENT, NOT_FOUND, NOT_STARTED, type Endpoint, problem } from '../endpoint.js';
 
 export function banning(
   broker: () => ManagedBroker | undefined,
@@ -21,12 +21,12 @@ export function banning(
       if (text === undefined || rest.length > 0) return NOT_FOUND;
       const key = keyFromText(text);
       if (key === undefined || key === NO_KEY) {
-        return json({ message: `Expected the key of a process instance, but got '${text}'.` }, 400);
+        return problem(400, `Expected the key of a process instance, but got '${text}'.`);
       }
       const topology = running.bus.topology();
       if (topology === undefined) return NOT_STARTED;
       if (partitionOfKey(key) < 1 || partitionOfKey(key) > topology.partitionsCount) {
-        return json({ message: `The key ${text} does not belong to any partition.` }, 400);
+        return problem(400, `The key ${text} does not belong to any partition.`);
       }
       await (cluster()?.ban(key) ?? banHere(running, key));
       return NO_CONTENT;

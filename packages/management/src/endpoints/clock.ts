@@ -9,6 +9,7 @@ import {
   NOT_STARTED,
   type Endpoint,
   type ManagementResponse,
+  problem,
 } from '../endpoint.js';
 
 export function clock(broker: () => ManagedBroker | undefined): Endpoint {
@@ -34,13 +35,10 @@ export function clock(broker: () => ManagedBroker | undefined): Endpoint {
         case 'add':
           return add(running, body);
         default:
-          return json(
-            {
-              message:
-                `Expected to either \`pin\` or \`add\` to the clock, but no operation named \`${operation ?? ''}\` ` +
-                'is known; make sure you wrote the correct path',
-            },
+          return problem(
             400,
+            `Expected to either \`pin\` or \`add\` to the clock, but no operation named \`${operation ?? ''}\` ` +
+              'is known; make sure you wrote the correct path',
           );
       }
     },
@@ -50,7 +48,7 @@ export function clock(broker: () => ManagedBroker | undefined): Endpoint {
 function pin(broker: ManagedBroker, body: unknown): ManagementResponse | Promise<ManagementResponse> {
   const atMs = integerMember(body, 'epochMilli');
   if (atMs === undefined) {
-    return json({ message: 'Expected pin the clock to the given `epochMilli`, but none given' }, 400);
+    return problem(400, 'Expected pin the clock to the given `epochMilli`, but none given');
   }
   const refusal = 'Expected to pin the clock to the given time, but it is immutable';
   return move(broker, refusal, 'PIN', { time: atMs });
@@ -59,7 +57,7 @@ function pin(broker: ManagedBroker, body: unknown): ManagementResponse | Promise
 function add(broker: ManagedBroker, body: unknown): ManagementResponse | Promise<ManagementResponse> {
   const offsetMs = integerMember(body, 'offsetMilli');
   if (offsetMs === undefined) {
-    return json({ message: 'Expected to add `offsetMilli` to the clock, but none given' }, 400);
+    return problem(400, 'Expected to add `offsetMilli` to the clock, but none given');
   }
   const refusal = 'Expected to add time to the clock, but it is immutable';
   return move(broker, refusal, 'ADD', { offset: offsetMs });
@@ -71,11 +69,11 @@ async function move(
   ...command: Parameters<ManagedClock['change']>
 ): Promise<ManagementResponse> {
   const { adjustableClock } = broker;
-  if (adjustableClock === undefined) return json({ message: refusal }, 403);
+  if (adjustableClock === undefined) return problem(403, refusal);
   const outcome = await adjustableClock.change(...command);
   if (outcome.kind === 'changed') return formatTime(outcome.nowMs);
-  if (outcome.kind === 'failed') return json({ message: outcome.message }, 503);
-  return json({ message: outcome.reason }, outcome.rejectionType === 'INVALID_STATE' ? 403 : 400);
+  if (outcome.kind === 'failed') return problem(503, outcome.message);
+  return problem(outcome.rejectionType === 'INVALID_STATE' ? 403 : 400, outcome.reason);
 }
 
 function formatTime(epochMilli: number): ManagementResponse {

@@ -8,7 +8,7 @@ import {
   type ClusterResponse,
   type Refusal,
 } from '@grevy/scaling';
-import { json, NOT_STARTED, type Endpoint, type ManagementResponse } from '../endpoint.js';
+import { json, NOT_STARTED, type Endpoint, type ManagementResponse, problem } from '../endpoint.js';
 
 export interface ManagedScaling {
   status(): Promise<ClusterResponse | Refusal>;
@@ -84,7 +84,7 @@ async function findChange(scaling: ManagedScaling, changeId: number): Promise<Ch
 }
 
 export function refused({ reason, message }: Refusal): ManagementResponse {
-  return json({ message }, STATUS_OF_REFUSAL[reason]);
+  return problem(STATUS_OF_REFUSAL[reason], message);
 }
 
 function responseOf(outcome: object, status: number): ManagementResponse {

@@ -2,7 +2,7 @@
  * The endpoint `/actuator/history`. It lists the periods that are missing from the history, and lets an operator accept their
  * loss on all brokers.
  */
-import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
+import { NOT_FOUND, type Endpoint, reportResponse } from '../endpoint.js';
 
 /** A period of which a partition lacks some or all history. */
 export interface MissingPeriod {
@@ -37,10 +37,7 @@ export function history(control: () => HistoryControl | undefined): Endpoint {
     async answer({ method, below }) {
       const action = ACTIONS.get(`${method} ${below.join('/')}`);
       if (action === undefined) return NOT_FOUND;
-      const report = await control()?.[action]();
-      if (report === undefined) return NOT_STARTED;
-      const { problems } = report;
-      return problems.length === 0 ? json(report) : json({ message: problems.join(' '), ...report }, 503);
+      return reportResponse(await control()?.[action]());
     },
   };
 }

@@ -6,6 +6,7 @@ import {
   NOT_FOUND,
   type Endpoint,
   type ManagementResponse,
+  problem,
 } from '../endpoint.js';
 
 /** The log levels, by the names that operators use. */
@@ -54,10 +55,7 @@ function configure(all: Loggers, name: string, body: unknown): ManagementRespons
   const given = memberOf(body, 'configuredLevel') ?? null;
   const level = LOGGER_LEVELS.find((each) => each === String(given).toUpperCase());
   if (given !== null && level === undefined) {
-    return json(
-      { message: `Expected configuredLevel to be null or one of ${LOGGER_LEVELS.join(', ')}.` },
-      400,
-    );
+    return problem(400, `Expected configuredLevel to be null or one of ${LOGGER_LEVELS.join(', ')}.`);
   }
   all.configure(name, level);
   return NO_CONTENT;

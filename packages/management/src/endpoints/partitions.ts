@@ -4,7 +4,9 @@ import type { PartitionOperation } from '../partition-operation.js';
 import type { PartitionStatus } from '../partition-status.js';
 import { json, NO_CONTENT, NOT_STARTED, type Endpoint } from '../endpoint.js';
 
-const OPERATIONS: Readonly<Record<string, PartitionOperation['kind']>> = {
+const OPERATIONS: Readonly<
+  Record<string, Extract<PartitionOperation['kind'], `${string}-${'processing' | 'exporting'}`>>
+> = {
   pauseProcessing: 'pause-processing',
   resumeProcessing: 'resume-processing',
   pauseExporting: 'pause-exporting',
@@ -35,17 +37,8 @@ async function operate(broker: ManagedBroker, operation: string): Promise<boolea
     return true;
   }
   const kind = Object.hasOwn(OPERATIONS, operation) ? OPERATIONS[operation] : undefined;
-  switch (kind) {
-    case 'pause-processing':
-    case 'resume-processing':
-    case 'pause-exporting':
-    case 'soft-pause-exporting':
-    case 'resume-exporting':
-      await broker.operateAll({ kind });
-      return true;
-    default:
-      return false;
-  }
+  if (kind !== undefined) await broker.operateAll({ kind });
+  return kind !== undefined;
 }
 
 function formatPartitions({ partitions }: ManagedBroker) {

@@ -1,7 +1,14 @@
 /** `/actuator/cluster/purge`: deletes all data. Camunda Process Test requests this after each test (spec 33 §8). */
 import type { ClusterTopology } from '@grevy/protocol';
 import { isRefusal, type Refusal } from '@grevy/scaling';
-import { json, NOT_FOUND, NOT_STARTED, type Endpoint, type ManagementResponse } from '../endpoint.js';
+import {
+  json,
+  NOT_FOUND,
+  NOT_STARTED,
+  type Endpoint,
+  type ManagementResponse,
+  problem,
+} from '../endpoint.js';
 import { refused } from './cluster.js';
 
 export type PurgeOutcome = { readonly changeId: number } | Refusal;
@@ -42,10 +49,7 @@ export function purge(managed: () => ManagedPurge | undefined): Endpoint {
 function rejectionOfQuery(query: URLSearchParams): ManagementResponse | undefined {
   for (const [name, value] of query) {
     if (DRY_RUN_PARAMETERS.has(name) && /^(true|false|)$/i.test(value)) continue;
-    return json(
-      { message: `Expected no parameter but dryRun=true or dryRun=false, but got ${name}=${value}` },
-      400,
-    );
+    return problem(400, `Expected no parameter but dryRun=true or dryRun=false, but got ${name}=${value}`);
   }
   return undefined;
 }

@@ -1,5 +1,5 @@
 /** `/actuator/exporting/refused`: lists the records that targets have refused, and retries or discards them, on all brokers. */
-import { json, NOT_FOUND, NOT_STARTED, type Endpoint } from '../endpoint.js';
+import { NOT_FOUND, type Endpoint, reportResponse } from '../endpoint.js';
 
 /** The file of refused records that one broker keeps for one exporter of one partition. */
 export interface RefusedRecordsFile {
@@ -40,10 +40,7 @@ export function refusedRecords(control: () => RefusedRecordsControl | undefined)
     async answer({ method, below, query }) {
       const action = ACTIONS.get(`${method} ${below.join('/')}`);
       if (action === undefined) return NOT_FOUND;
-      const report = await control()?.[action](query.get('exporter') ?? undefined);
-      if (report === undefined) return NOT_STARTED;
-      const { problems } = report;
-      return problems.length === 0 ? json(report) : json({ message: problems.join(' '), ...report }, 503);
+      return reportResponse(await control()?.[action](query.get('exporter') ?? undefined));
     },
   };
 }

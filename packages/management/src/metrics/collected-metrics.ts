@@ -1,5 +1,5 @@
-/** Gauges and counters with one series, whose value is read from a source at each scrape. */
-import { Counter, Gauge, type Registry } from 'prom-client';
+/** Gauges and counters whose values are read from a source at each scrape. */
+import { Counter, Gauge, type Registry } from '@prometheus-io/client';
 
 type Labels = Readonly<Record<string, string>>;
 
@@ -11,30 +11,26 @@ export class CollectedMetrics<Source> {
   ) {}
 
   gauge(name: string, help: string, read: (source: Source) => number, ownLabels: Labels = {}): void {
-    const { registry, source } = this;
     const labels = { ...ownLabels, ...this.labels };
-    new Gauge({
-      name,
-      help,
-      labelNames: Object.keys(labels),
-      registers: [registry],
-      collect() {
-        this.set(labels, read(source()));
-      },
-    });
+    this.series(name, help, Object.keys(labels), (source) => [[labels, read(source)]]);
   }
 
   counter(name: string, help: string, read: (source: Source) => number): void {
-    const { registry, source, labels } = this;
-    new Counter({
-      name,
-      help,
-      labelNames: Object.keys(labels),
-      registers: [registry],
-      collect() {
-        this.reset();
-        this.inc(labels, read(source()));
-      },
-    });
+    this.series(name, help, Object.keys(this.labels), (source) => [[this.labels, read(source)]], Counter);
+  }
+
+  /** Registers a metric with a series for each sample that `read` returns. A sample has all of its labels. */
+  series(
+    name: string,
+    help: string,
+    labelNames: readonly string[],
+    read: (source: Source) => readonly (readonly [labels: Labels, value: number])[],
+    Kind: typeof Gauge | typeof Counter = Gauge,
+  ): void {
+    const collect = () => {
+      metric.reset();
+      for (const [labels, value] of read(this.source())) metric.inc(labels, value);
+    };
+    const metric = new Kind({ name, help, labelNames, registers: [this.registry], collect });
   }
 }

@@ -1,6 +1,6 @@
 /** Tracks when each counter and histogram was created, for the `…_created` series that Zeebe exposes with them (spec 15 §12). */
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { Gauge, type MetricObjectWithValues, type MetricValue, Registry } from 'prom-client';
+import { Gauge, type MetricObjectWithValues, type MetricValue, Registry } from '@prometheus-io/client';
 
 type Labels = MetricValue<string>['labels'];
 
@@ -28,7 +28,7 @@ export class CreatedSeries {
     this.#isFirstScrape = false;
     [this.#previous, this.#sinceByName] = [this.#sinceByName, new Map<string, number>()];
     for (const { name, type, help, values } of metrics) {
-      const labelSets = labelSetsOf(String(type), name, values);
+      const labelSets = labelSetsOf(type, name, values);
       if (labelSets.length === 0) continue;
       const created = new Gauge({
         name: `${name.replace(/_total$/, '')}_created`,

@@ -2,7 +2,7 @@
  * A counter for events that happen many thousand times a second, so that counting is a single addition. Labels are resolved once
  * for each series, and the counts reach the registry only when the metrics are read.
  */
-import { Counter, type CounterConfiguration } from 'prom-client';
+import { Counter, type CounterConfiguration } from '@prometheus-io/client';
 import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
 
 /** One series of a counter. */
@@ -20,7 +20,7 @@ export interface TalliedCounterOptions
 
 export class TalliedCounter {
   readonly #series: SeriesByLabels<Series>;
-  readonly #counter: Counter;
+  readonly #counter: Counter<string>;
 
   constructor({ labelNames, constantLabels = {}, ...options }: TalliedCounterOptions) {
     const all = new SeriesByLabels<Series>({ labelNames, constantLabels }, (labels) => ({

@@ -2,7 +2,7 @@
  * A histogram for values that are observed many thousand times a second. An observation costs one bucket search and two
  * additions. The library's histogram resolves the labels for every value, but this one does so only when the metrics are read.
  */
-import { Histogram, type HistogramConfiguration, type MetricObjectWithValues } from 'prom-client';
+import { Histogram, type HistogramConfiguration, type MetricObjectWithValues } from '@prometheus-io/client';
 import { SeriesByLabels, type LabelsOfSeries, type LabelValues } from './series-by-labels.js';
 
 interface Series {
@@ -12,7 +12,7 @@ interface Series {
   sum: number;
 }
 
-type ExposedValue = Awaited<ReturnType<Histogram['get']>>['values'][number];
+type ExposedValue = Awaited<ReturnType<Histogram<string>['get']>>['values'][number];
 
 export interface TalliedHistogramOptions
   extends LabelsOfSeries, Omit<HistogramConfiguration<string>, 'collect' | 'labelNames' | 'buckets'> {
@@ -58,9 +58,9 @@ export class TalliedHistogram {
 /**
  * Exposes the tallied values to the registry, which reads them through one of two methods, depending on whether it renders text.
  */
-class ExposedHistogram extends Histogram {
+class ExposedHistogram extends Histogram<string> {
   /** A histogram that supplies the name, help and type in the library's format. It is created on first use. */
-  #description: Histogram | undefined;
+  #description: Histogram<string> | undefined;
 
   constructor(
     private readonly configuration: HistogramConfiguration<string>,

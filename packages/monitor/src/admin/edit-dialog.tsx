@@ -24,7 +24,7 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
   const [values, setValues] = useState<IdentityItem>(item ?? {});
   const [password, setPassword] = useState('');
   const [repeated, setRepeated] = useState('');
-  const [isSamePerson, setSamePerson] = useState(false);
+  const [isSame, setSame] = useState(false);
   const isNew = item === undefined;
   const isUser = type === 'USER';
   const identity = { type, id: idOf(type, values).trim() };
@@ -43,10 +43,14 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
       await change('POST', `/${plural}`, {
         ...body,
         [idField.name]: identity.id,
-        ...(isSamePerson && { isSamePerson }),
+        ...(isSame && { [isUser ? 'isSamePerson' : 'isSameTenant']: true }),
       });
       go(toIdentity(identity));
-    } else await change('PUT', pathOf(identity), body);
+    } else {
+      const expected = Object.fromEntries(fields.map(({ name }) => [name, item[name] ?? '']));
+      const clearedFields = Object.keys(expected).filter((name) => isBlank(name) && expected[name] !== '');
+      await change('PUT', pathOf(identity), { ...body, expected, ...(isUser && { clearedFields }) });
+    }
     return { text: `${isNew ? 'Created' : 'Updated'} the ${formatIdentity(identity)}.` };
   };
   return (
@@ -62,11 +66,6 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
           key={name}
           label={label}
           value={values[name] ?? ''}
-          hint={
-            isUser && !isNew && isBlank(name) && item[name] !== null
-              ? 'Left blank, it stays as it is.'
-              : undefined
-          }
           onChange={(value) => setValues((others) => ({ ...others, [name]: value }))}
         />
       ))}
@@ -92,9 +91,11 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
           />
         </>
       )}
-      {isUser && isNew && (
-        <Checkbox isChecked={isSamePerson} onChange={setSamePerson}>
-          The same person as a deleted user, who gets their tasks and requests back
+      {isNew && (isUser || type === 'TENANT') && (
+        <Checkbox isChecked={isSame} onChange={setSame}>
+          {isUser
+            ? 'The same person as a deleted user, who gets their tasks and requests back'
+            : 'The same tenant as a deleted one, which gets its processes and instances back'}
         </Checkbox>
       )}
     </ActionDialog>

@@ -11,6 +11,7 @@ import {
   requestToGrant,
   requestToReplace,
   RESOURCE_WORDS,
+  storedFor,
   wellKnownResources,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
@@ -49,7 +50,7 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
   const send = async () => {
     const { authorizations } = await get<OwnerAccess>(accessPathOf(grant.owner));
     const { method, path, body } = requestToGrant(grant, authorizations);
-    await change(method, path, body);
+    await change(method, path + conditionOf(storedFor(grant, authorizations)), body);
     return { text: `Granted the permissions to the ${formatIdentity(grant.owner)}.` };
   };
   const isReady = grant.owner.id !== '' && grant.resource !== '' && permissions.length > 0;
@@ -89,7 +90,7 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
   const isRevoked = permissions.length === 0;
   const send = async () => {
     const { method, path, body } = requestToReplace(authorization, permissions);
-    await change(method, path, body);
+    await change(method, path + conditionOf(authorization), body);
     return { text: `${isRevoked ? 'Revoked' : 'Changed'} the permissions of the ${formatIdentity(owner)}.` };
   };
   return (
@@ -104,6 +105,11 @@ export function ChangeGrantDialog({ authorization }: { authorization: Authorizat
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
     </ActionDialog>
   );
+}
+
+/** Returns the query with which a request replaces an authorization only as it was read. */
+function conditionOf(read: AuthorizationResult | undefined): string {
+  return read === undefined ? '' : `?expectedPermissionTypes=${read.permissionTypes.join(',')}`;
 }
 
 /** Returns the options for which resources of a type a grant covers, from the narrowest to all resources. */

@@ -39,7 +39,7 @@ export function IdentityChoice<Type extends IdentityType>({
   const typed = id.trim();
   const hasWords = containsWords(typed);
   const suggested = (items ?? []).filter((item) => hasWords(Object.values(item).join(' ')));
-  // The server accepts a user who does not exist yet as a member, so a typing mistake would go unnoticed.
+  // The ID may exist although the person may not see it, so only the server can reject it.
   const isUnknown = typed !== '' && items?.some((item) => idOf(type, item) === typed) === false;
   return (
     <>

@@ -3,7 +3,15 @@
  * own changes and when the window regains the focus.
  */
 import type { SearchPage, SecuritySettings } from '@grevy/api';
-import { SECURITY_PATH } from '@grevy/api/identity';
+import {
+  type ContainerType,
+  type Identity,
+  IDENTITY_KINDS,
+  type IdentityItem,
+  idOf,
+  searchPathOf,
+  SECURITY_PATH,
+} from '@grevy/api/identity';
 import { useEffect } from 'preact/hooks';
 import { SharedValue } from '../parts/shared-value.js';
 import { get, post, send } from '../server/request.js';
@@ -45,6 +53,14 @@ export async function searchAll<Item>(
   );
   if (items.length < PAGE_ITEMS || page.endCursor === null) return items;
   return [...items, ...(await searchAll<Item>(path, signal, filter, page.endCursor))];
+}
+
+export async function membersOf(container: Identity<ContainerType>, signal: AbortSignal) {
+  const ofEachType = IDENTITY_KINDS[container.type].memberTypes.map(async (type) => {
+    const items = await searchAll<IdentityItem>(searchPathOf(type, container), signal);
+    return items.map((item) => ({ type, id: idOf(type, item) }));
+  });
+  return (await Promise.all(ofEachType)).flat();
 }
 
 export async function change(method: 'POST' | 'PUT' | 'DELETE', path: string, body?: object): Promise<void> {

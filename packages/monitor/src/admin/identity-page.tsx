@@ -8,7 +8,6 @@ import {
   type Identity,
   IDENTITY_KINDS,
   type IdentityItem,
-  idOf,
   isBuiltIn,
   isBuiltInMembership,
   isContainer,
@@ -17,7 +16,6 @@ import {
   memberOf,
   type OwnerType,
   pathOf,
-  searchPathOf,
 } from '@grevy/api/identity';
 import { openDialog } from '../parts/stage.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -27,7 +25,7 @@ import { AuthorizationTable } from './authorizations.js';
 import { DepartureButton, OpenTasks } from './departure.js';
 import { EditDialog } from './edit-dialog.js';
 import { GrantDialog } from './grant-dialog.js';
-import { searchAll, useIdentityData } from './identity-data.js';
+import { membersOf, useIdentityData } from './identity-data.js';
 import { AddMemberDialog, JoinDialog } from './membership-dialogs.js';
 import { IdentityLink, Loaded, Page, Section, Table } from './parts.js';
 import { PersonFields, usePerson } from './people.js';
@@ -36,6 +34,7 @@ import { ReadyRoleTable } from './ready-roles.js';
 import { DeleteDialog, RemoveMemberDialog } from './removal-dialogs.js';
 import { useStoredName } from './stored-names.js';
 import { isExternal, noteOn } from './words.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 const JOINS: Needs = [
   {
@@ -80,7 +79,9 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
       actions={person === undefined ? actions : <DepartureButton person={person} />}
     >
       {rejection !== undefined && (
-        <p class="nothing">{isMissing ? `There is no ${formatIdentity(identity)}.` : rejection.message}</p>
+        <p class="nothing">
+          {isMissing ? `There is no ${formatIdentity(identity)}.` : formatQueryRejection(rejection)}
+        </p>
       )}
       {item !== undefined && (
         <dl class="fields">
@@ -121,13 +122,7 @@ function Members({
   security: SecuritySettings;
 }) {
   const nameOf = useStoredName();
-  const members = useIdentityData(container.id, async (signal) => {
-    const ofEachType = IDENTITY_KINDS[container.type].memberTypes.map(async (type) => {
-      const items = await searchAll<IdentityItem>(searchPathOf(type, container), signal);
-      return items.map((item) => ({ type, id: idOf(type, item) }));
-    });
-    return (await Promise.all(ofEachType)).flat();
-  });
+  const members = useIdentityData(container.id, (signal) => membersOf(container, signal));
   const add = (
     <WriteButton
       needs={[[container.type, 'UPDATE', container.id]]}
@@ -165,10 +160,17 @@ function Access({
   const path = accessPathOf(owner);
   const { value: access, rejection } = useIdentityData(path, (signal) => get<OwnerAccess>(path, signal));
   if (rejection !== undefined)
-    return <p class="nothing">Memberships and permissions cannot be shown. {rejection.message}</p>;
+    return (
+      <p class="nothing">Memberships and permissions cannot be shown. {formatQueryRejection(rejection)}</p>
+    );
   if (access === undefined) return null;
   const { memberships, readyRoles, authorizations, isIncomplete } = access;
   if (isMissing && memberships.length + authorizations.length === 0) return null;
+  const lacksTenant =
+    security.checksTenants &&
+    owner.type === 'USER' &&
+    !isIncomplete &&
+    memberships.every(({ containerType }) => containerType !== 'TENANT');
   const join = (
     <WriteButton needs={JOINS} onClick={() => openDialog(<JoinDialog member={owner} />)}>
       Add to…
@@ -187,6 +189,12 @@ function Access({
   return (
     <>
       {isIncomplete && <p class="note">Groups, roles and tenants that you may not read are left out.</p>}
+      {lacksTenant && (
+        <p class="note">
+          This user belongs to no tenant, and therefore sees no processes and no tasks. Use Add to… to choose
+          a tenant.
+        </p>
+      )}
       <Section title="Ready roles" action={grantRole}>
         <ReadyRoleTable rows={readyRoles} of={owner} whenEmpty="No ready roles." />
       </Section>

@@ -22,12 +22,12 @@ const SEARCHES: Readonly<Record<string, readonly [path: string, idName: string, 
 };
 
 /**
- * Returns the names of the deployed resources of a type, keyed by ID. Returns undefined while they load, or if the type cannot be
+ * Returns the names of the deployed resources of a type, keyed by ID. They are undefined while they load, or if the type cannot be
  * listed.
  */
-export function useKnownIds(resourceType: string): ReadonlyMap<string, string> | undefined {
+function useKnownIds(resourceType: string) {
   const search = SEARCHES[resourceType];
-  const { value } = useIdentityData(search && resourceType, async (signal) => {
+  const { value, rejection } = useIdentityData(search && resourceType, async (signal) => {
     const [path = '', idName = '', nameName = ''] = search ?? [];
     const items = await searchAll<Readonly<Record<string, string | null>>>(path, signal, {
       isLatestVersion: true,
@@ -35,7 +35,16 @@ export function useKnownIds(resourceType: string): ReadonlyMap<string, string> |
     const known = items.map((item) => [item[idName] ?? '', item[nameName] ?? ''] as const);
     return { resourceType, known: new Map(known.sort(([a], [b]) => a.localeCompare(b))) };
   });
-  return value?.resourceType === resourceType ? value.known : undefined;
+  const known = value?.resourceType === resourceType ? value.known : undefined;
+  return { known, isLoading: search !== undefined && known === undefined && rejection === undefined };
+}
+
+/** Returns the IDs of the resources that have the typed text as their ID, or else as their whole name. */
+function idsNamed(known: ReadonlyMap<string, string> | undefined, typed: string): readonly string[] {
+  if (known?.has(typed) === true) return [typed];
+  return [...(known ?? [])].flatMap(([id, name]) =>
+    typed !== '' && name.trim().toLowerCase() === typed.toLowerCase() ? id : [],
+  );
 }
 
 function matching(known: Iterable<readonly [string, string]>, typed: string) {
@@ -51,8 +60,9 @@ interface IdFieldProps {
 }
 
 export function IdField({ label, resourceType, value, onChange }: IdFieldProps) {
-  const known = useKnownIds(resourceType);
+  const { known } = useKnownIds(resourceType);
   const typed = value.trim();
+  const [named = typed] = idsNamed(known, typed);
   const offered = matching(known ?? [], typed);
   // The type RESOURCE also covers forms and scripts, which cannot be listed, so an unlisted ID of that type may still exist.
   const isUnknown = known !== undefined && resourceType !== 'RESOURCE' && typed !== '' && !known.has(typed);
@@ -62,6 +72,7 @@ export function IdField({ label, resourceType, value, onChange }: IdFieldProps) 
         <span>{label}</span>
         <input
           list="known-ids"
+          data-unfinished={named === typed ? undefined : `‘${typed}’ is a name. Enter its ID, ‘${named}’.`}
           autocapitalize="none"
           autocomplete="off"
           value={value}
@@ -90,20 +101,24 @@ interface IdChecklistProps {
 }
 
 export function IdChecklist({ legend, placeholder, resourceType, chosen, onChange }: IdChecklistProps) {
-  const known = useKnownIds(resourceType);
+  const { known, isLoading } = useKnownIds(resourceType);
   const [text, setText] = useState('');
   const typed = text.trim();
   const found = matching(known ?? [], typed);
   const offered = found.slice(0, MAX_OFFERED).map(([id]) => id);
+  const named = idsNamed(known, typed);
+  // Enter ticks only what the text clearly means. A part of a name could also be an ID that is not deployed yet.
+  const meant = named.length === 1 ? named[0] : found.length === 0 && !isLoading ? typed : undefined;
+  const isTicked = typed === '' || chosen.includes(typed) || found.some(([id]) => chosen.includes(id));
   // The chosen items stay visible, whatever is typed.
   const ids = new Set([
     ...chosen.filter((id) => !offered.includes(id)),
     ...offered,
-    ...(typed === '' ? [] : [typed]),
+    ...(typed === '' || named.length > 0 ? named : [typed]),
   ]);
   const toggle = (id: string, isChecked: boolean) => {
     onChange(isChecked ? [...chosen, id] : chosen.filter((each) => each !== id));
-    if (isChecked && id === typed) setText('');
+    if (isChecked && (id === typed || id === meant)) setText('');
   };
   return (
     <fieldset class="permissions checklist">
@@ -111,6 +126,11 @@ export function IdChecklist({ legend, placeholder, resourceType, chosen, onChang
       <input
         aria-label={placeholder}
         placeholder={placeholder}
+        data-unfinished={
+          isTicked
+            ? undefined
+            : `You have typed ‘${typed}’, but ticked nothing for it. Tick it, or clear the field.`
+        }
         autocapitalize="none"
         autocomplete="off"
         value={text}
@@ -119,7 +139,7 @@ export function IdChecklist({ legend, placeholder, resourceType, chosen, onChang
           if (event.key !== 'Enter' || typed === '') return;
           // Without this, Enter would submit the dialog and grant the role before the typed ID is added.
           event.stopPropagation();
-          if (!chosen.includes(typed)) toggle(typed, true);
+          if (meant !== undefined && !chosen.includes(meant)) toggle(meant, true);
         }}
       />
       <div>

@@ -8,6 +8,7 @@ import { Loading } from '../parts/loading.js';
 import type { QueryState } from '../server/use-query.js';
 import { toIdentity } from './address.js';
 import { useStoredName } from './stored-names.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 const SHOWN_ROWS = 200;
 /** The number of rows from which a table has a filter field. A shorter table is easy to scan without a filter. */
@@ -83,7 +84,7 @@ export function Loaded<Value>({
   query: QueryState<Value>;
   children: (value: Value) => ComponentChildren;
 }) {
-  if (query.rejection !== undefined) return <p class="nothing">{query.rejection.message}</p>;
+  if (query.rejection !== undefined) return <p class="nothing">{formatQueryRejection(query.rejection)}</p>;
   return query.value === undefined ? <Loading /> : <>{children(query.value)}</>;
 }
 

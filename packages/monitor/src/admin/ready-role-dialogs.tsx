@@ -118,11 +118,17 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
 export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
   const { role, scopes } = held;
   const owner = ownerOfRole(held);
-  const [revoked, setRevoked] = useState(scopes);
+  const [ticked, setTicked] = useState(scopes);
+  // The decisions and messages of a role end with its last process.
+  const processes = scopes.filter(({ kind }) => kind === 'process');
+  const isWhole = processes.length > 0 && processes.every((scope) => ticked.includes(scope));
+  const revoked = isWhole ? scopes : ticked;
   // A role for all processes can only be revoked as a whole.
-  const hasChoice = scopes.length > 1 && scopes.every(({ kind }) => kind !== 'all');
+  const isForAll = scopes.some(({ kind }) => kind === 'all');
+  const hasChoice = scopes.length > 1 && !isForAll;
   const send = async () => {
-    await change('POST', REVOCATION_PATH, bodyOfReadyRole(role, owner, hasChoice ? revoked : [ALL_SCOPE]));
+    const body = bodyOfReadyRole(role, owner, isForAll ? [ALL_SCOPE] : revoked);
+    await change('POST', REVOCATION_PATH, { ...body, confirmedScopes: revoked });
     return {
       text: `Revoked the ready role ${role} for ${formatScopes(revoked)} from the ${formatIdentity(owner)}.`,
     };
@@ -144,13 +150,17 @@ export function RevokeRoleDialog({ held }: { held: HeldReadyRole }) {
             <Checkbox
               key={`${scope.kind} ${scope.id}`}
               isChecked={revoked.includes(scope)}
+              isDisabled={isWhole && scope.kind !== 'process'}
               onChange={(isChecked) =>
-                setRevoked(isChecked ? [...revoked, scope] : revoked.filter((each) => each !== scope))
+                setTicked(isChecked ? [...ticked, scope] : ticked.filter((each) => each !== scope))
               }
             >
               {capitalized(formatScopes([scope]))}
             </Checkbox>
           ))}
+          {isWhole && processes.length < scopes.length && (
+            <p class="soft">Decisions and messages are revoked together with the last process.</p>
+          )}
         </fieldset>
       )}
     </ActionDialog>

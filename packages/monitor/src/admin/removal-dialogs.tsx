@@ -2,22 +2,32 @@
  * The confirmation dialogs for deleting an identity and for removing a member. They warn users who would lose their own `admin`
  * role.
  */
-import type { SecuritySettings } from '@grevy/api';
+import type { SearchPage, SecuritySettings } from '@grevy/api';
 import {
+  ADMIN_ROLE_ID,
   endsAdminRole,
   formatIdentity,
   type Identity,
+  IDENTITY_KINDS,
+  isSameIdentity,
   OWN_ADMIN_WARNING,
   pathOf,
   type Removal,
+  tasksWaitingFor,
 } from '@grevy/api/identity';
-import { useState } from 'preact/hooks';
+import type { ComponentChildren } from 'preact';
+import { useContext, useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { ActionDialog } from '../dialogs/action-dialog.js';
+import { counted } from '../format/numbers.js';
 import { Checkbox } from '../parts/checkbox.js';
 import type { Notice } from '../parts/stage.js';
+import { post } from '../server/request.js';
+import { CurrentUser } from '../sign-in/permissions.js';
 import { toList } from './address.js';
-import { change } from './identity-data.js';
+import { change, membersOf, useIdentityData } from './identity-data.js';
+
+const ADMIN_ROLE = { type: 'ROLE', id: ADMIN_ROLE_ID } as const;
 
 export function DeleteDialog({ identity, security }: { identity: Identity; security: SecuritySettings }) {
   const remove = async () => {
@@ -37,7 +47,29 @@ export function DeleteDialog({ identity, security }: { identity: Identity; secur
       removal={{ removed: identity }}
       security={security}
       send={remove}
-    />
+    >
+      {(identity.type === 'USER' || identity.type === 'GROUP') && <TasksLeft identity={identity} />}
+    </RemovalDialog>
+  );
+}
+
+/** Says how many open tasks wait for a user or a group that is about to be deleted. */
+function TasksLeft({ identity: { type, id } }: { identity: Identity }) {
+  const ofGroup = { completionDate: { $exists: false }, assignee: { $exists: false }, candidateGroup: id };
+  const request = { filter: type === 'USER' ? tasksWaitingFor(id) : ofGroup, page: { limit: 1 } };
+  const { value, rejection } = useIdentityData(id, (signal) =>
+    post<SearchPage<unknown>>('/user-tasks/search', request, signal),
+  );
+  if (value === undefined && rejection === undefined) return <p class="soft">Counting the open tasks…</p>;
+  const count = value?.page.totalItems ?? 0;
+  const { noun } = IDENTITY_KINDS[type];
+  return (
+    <p class={count > 0 ? 'red' : 'soft'}>
+      {count > 0
+        ? `${counted(count, 'open task waits', 'open tasks wait')} for this ${noun}.`
+        : `No open task that you may see waits for this ${noun}.`}{' '}
+      A task that waits for nobody else will be in nobody’s inbox until it is handed over.
+    </p>
   );
 }
 
@@ -73,17 +105,29 @@ interface RemovalDialogProps {
   readonly removal: Removal;
   readonly security: SecuritySettings;
   readonly send: () => Promise<Notice>;
+  readonly children?: ComponentChildren;
 }
 
-function RemovalDialog({ title, text, action, removal, security, send }: RemovalDialogProps) {
+function RemovalDialog({ title, text, action, removal, security, send, children }: RemovalDialogProps) {
   const [isAccepted, setAccepted] = useState(false);
   const isOwnLoss = endsAdminRole(security.ownMemberships, removal);
+  const own = { type: 'USER', id: useContext(CurrentUser)?.name ?? '' } as const;
+  const isOwnAccount = removal.from === undefined && isSameIdentity(removal.removed, own);
+  const administrators = useIdentityData(isOwnLoss ? ADMIN_ROLE.id : undefined, (signal) =>
+    membersOf(ADMIN_ROLE, signal),
+  ).value;
+  const isLast = administrators?.every((each) => isSameIdentity(each, own));
   return (
     <ActionDialog title={title} action={action} isDangerous isReady={!isOwnLoss || isAccepted} send={send}>
       <p>{text}</p>
+      {children}
+      {isOwnAccount && (
+        <p class="red">This is your own account. You will be signed out, and cannot sign in again.</p>
+      )}
       {isOwnLoss && (
         <div class="error-box own-loss">
           <p class="message" role="alert">
+            {isLast === true && 'You are the only administrator. '}
             {OWN_ADMIN_WARNING}.
           </p>
           <Checkbox isChecked={isAccepted} onChange={setAccepted}>

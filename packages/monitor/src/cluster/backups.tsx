@@ -8,6 +8,7 @@ import { ListTable } from '../parts/list-table.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 /** Backups are polled rarely, because listing them reads every manifest in the backup store. */
 const POLL_INTERVAL_MS = 30_000;
@@ -31,7 +32,7 @@ export function Backups() {
   return (
     <section aria-label="Backups">
       <h2>Backups</h2>
-      {rejection !== undefined && <p class="red message">{rejection.message}</p>}
+      {rejection !== undefined && <p class="red message">{formatQueryRejection(rejection)}</p>}
       {value !== undefined && <p class="soft">{summaryOf(value)}</p>}
       {items.length > 0 && (
         <ListTable headings={['Backup', 'State', ['Started', 'r']]}>

@@ -3,11 +3,10 @@ import type { ClusterBroker, ClusterPartition, ClusterStatus, PartitionExporter 
 import { exporterName } from '@grevy/api/problem-words';
 import { labelOf } from '@grevy/api/unknown-kind';
 import { counted, gigabytes, numberText } from '../format/numbers.js';
-import { formatRejection } from '../format/rejections.js';
 import { BuildVersion } from '../parts/build-version.js';
 import { State } from '../parts/icon.js';
 import { ListTable } from '../parts/list-table.js';
-import { LoadingOf } from '../parts/loading.js';
+import { QueryStatus } from '../parts/query-status.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
 import { Backups } from './backups.js';
@@ -37,12 +36,7 @@ export function Cluster() {
   );
   return (
     <main class="operations cluster" tabIndex={0}>
-      <LoadingOf value={cluster} rejection={rejection} />
-      {rejection !== undefined && (
-        <p class="nothing" role="alert">
-          {formatRejection(rejection)}
-        </p>
-      )}
+      <QueryStatus value={cluster} rejection={rejection} />
       {cluster !== undefined && (
         <>
           <Summary cluster={cluster} />

@@ -15,7 +15,7 @@ import { toInstance, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { State } from '../parts/icon.js';
-import { LoadingOf } from '../parts/loading.js';
+import { QueryStatus } from '../parts/query-status.js';
 import { Time } from '../parts/time.js';
 import { get } from '../server/request.js';
 import { usePolledQuery } from '../server/use-polled-query.js';
@@ -57,12 +57,7 @@ export function Connectors() {
   );
   return (
     <main class="operations connectors" tabIndex={0}>
-      <LoadingOf value={overview} rejection={rejection} />
-      {rejection !== undefined && (
-        <p class="nothing" role="alert">
-          {formatRejection(rejection)}
-        </p>
-      )}
+      <QueryStatus value={overview} rejection={rejection} />
       {overview !== undefined && <Summary overview={overview} failing={failing} />}
       {rejection === undefined && jobTypes.rejection !== undefined && (
         <section>

@@ -13,6 +13,7 @@ export interface Rule {
 }
 
 export interface DecisionTable {
+  /** The hit policy, followed by the aggregation if there is one, as in `COLLECT SUM`. */
   readonly hitPolicy: string;
   readonly inputs: readonly Column[];
   readonly outputs: readonly Column[];
@@ -25,7 +26,9 @@ export function decisionTableOf(xml: string, decisionId: string): DecisionTable 
   if (table === undefined || table === null) return undefined;
   const children = (name: string) => [...table.children].filter(({ localName }) => localName === name);
   return {
-    hitPolicy: table.getAttribute('hitPolicy') ?? 'UNIQUE',
+    hitPolicy: [table.getAttribute('hitPolicy') ?? 'UNIQUE', table.getAttribute('aggregation') ?? '']
+      .join(' ')
+      .trim(),
     inputs: children('input').map((input) => {
       const expression = textIn(input, 'inputExpression');
       return { id: idOf(input), expression, label: input.getAttribute('label') ?? expression };

@@ -4,7 +4,6 @@ import { toInstance } from '../address.js';
 import { hasNestedObject } from '../format/json.js';
 import { State } from '../parts/icon.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
-import { Loading } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { get, getText, post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
@@ -13,6 +12,7 @@ import { type Column, dataOfInputs, type DecisionTable, decisionTableOf } from '
 import { Requirements } from './requirements.js';
 import { outputsOf, resultText, valuesText } from './result.js';
 import { Logic } from './rules.js';
+import { QueryStatus } from '../parts/query-status.js';
 
 interface Facts {
   readonly evaluation: WholeDecisionInstance;
@@ -32,7 +32,7 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
   if (rejection !== undefined || facts === undefined) {
     return (
       <main class="decision">
-        {rejection === undefined ? <Loading /> : <p class="nothing">{rejection.message}</p>}
+        <QueryStatus value={undefined} rejection={rejection} />
       </main>
     );
   }

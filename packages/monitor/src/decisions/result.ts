@@ -26,7 +26,6 @@ export function valuesText(json: string): string {
 export function resultText(json: string): string {
   try {
     const value = parseExactly(json);
-    if (value === null) return 'No rule matched';
     if (typeof value === 'string') return value;
     if (isData(value)) {
       return Object.entries(value)

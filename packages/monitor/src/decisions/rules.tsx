@@ -12,6 +12,10 @@ const HIT_POLICIES: Readonly<Record<string, string>> = {
   ANY: 'All rules that match have the same result.',
   'RULE ORDER': 'All matching rules apply, in rule order.',
   COLLECT: 'All matching rules apply.',
+  'COLLECT SUM': 'All matching rules apply, and the result is the sum of their outputs.',
+  'COLLECT MIN': 'All matching rules apply, and the result is the smallest of their outputs.',
+  'COLLECT MAX': 'All matching rules apply, and the result is the largest of their outputs.',
+  'COLLECT COUNT': 'All matching rules apply, and the result is the number of these rules.',
 };
 
 /** The parts of a decision instance that a table shows. */

@@ -7,7 +7,6 @@ import { Dialog, type DialogProps } from '../parts/dialog.js';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
 import { formatRejection } from '../format/rejections.js';
-import { post } from '../server/request.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
@@ -34,7 +33,7 @@ interface ActionFootProps {
 
 type Sending = 'no' | 'sending' | 'slow';
 
-type ActionDialogProps = Omit<DialogProps, 'foot'> & ActionFootProps;
+export type ActionDialogProps = Omit<DialogProps, 'foot'> & ActionFootProps;
 
 export function ActionDialog({ title, subtitle, isWide = false, children, ...action }: ActionDialogProps) {
   return (
@@ -52,7 +51,10 @@ function ActionFoot(props: ActionFootProps) {
   const problem = denied ?? rejection;
   const start = async () => {
     if (sending !== 'no') return;
-    setRejection(undefined);
+    // A field whose text would be lost or misread says in this attribute what the user has to do first.
+    const unfinished = document.querySelector<HTMLElement>('.sheet [data-unfinished]');
+    setRejection(unfinished?.dataset['unfinished']);
+    if (unfinished !== null) return unfinished.focus();
     setSending('sending');
     const slow = setTimeout(() => setSending('slow'), SLOW_MS);
     try {
@@ -96,10 +98,4 @@ function ActionFoot(props: ActionFootProps) {
       </button>
     </>
   );
-}
-
-/** Posts a request, and returns `text` as the notice of its success. */
-export async function postWithNotice(path: string, body: object | undefined, text: string): Promise<Notice> {
-  await post(path, body);
-  return { text };
 }

@@ -1,12 +1,10 @@
 /** Activates an element in an ad-hoc sub-process by hand. */
 import { useState } from 'preact/hooks';
 import { type Model, nameIn } from '../diagram/model.js';
-import { callText } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
-import { SameAs } from '../parts/copy.js';
 import { SelectField } from '../parts/select.js';
-import { JsonText, jsonOf } from '../server/json-text.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
+import { JsonText } from '../server/json-text.js';
+import { RequestDialog } from './request-dialog.js';
 import { VariablesField } from './variables-field.js';
 
 interface ActivateElementProps {
@@ -19,16 +17,17 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
   const elementIds = model?.activatableIds.get(subProcessId) ?? [];
   const [elementId, setElementId] = useState(elementIds[0] ?? '');
   const [variables, setVariables] = useState('{}');
-  const path = `/element-instances/ad-hoc-activities/${subProcessKey}/activation`;
   const body = { elements: [{ elementId, variables: new JsonText(variables.trim() || '{}') }] };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Activate element"
       subtitle={nameIn(model, subProcessId)}
       effect="The element starts in addition to any active ones. The variables are local to it."
       action="Activate"
       isReady={elementId !== '' && validationErrorOfVariables(variables) === undefined}
-      send={() => postWithNotice(path, body, `${nameIn(model, elementId)} activated.`)}
+      path={`/element-instances/ad-hoc-activities/${subProcessKey}/activation`}
+      body={body}
+      done={`${nameIn(model, elementId)} activated.`}
     >
       <SelectField
         label="Element"
@@ -37,7 +36,6 @@ export function ActivateElement({ model, subProcessId, subProcessKey }: Activate
         onChange={setElementId}
       />
       <VariablesField text={variables} onChange={setVariables} />
-      <SameAs command={undefined} call={callText('POST', path, jsonOf(body))} />
-    </ActionDialog>
+    </RequestDialog>
   );
 }

@@ -5,21 +5,21 @@ import { callText } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import type { Selection } from '../instances/selection.js';
 import { DefinitionChoice, definitionsOf, type ProcessScope } from '../migration/definitions.js';
-import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { type Option, Select } from '../parts/select.js';
 import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
-import { post } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { ActionDialog } from './action-dialog.js';
 import { canStart } from './move-tokens.js';
+import { useBatch } from './use-batch.js';
 
 const PATH = '/process-instances/modification';
 
 export function MoveInstances({ scope, selection }: { scope: ProcessScope; selection: Selection }) {
   const ownId = scope.processDefinitionId;
-  const versions = useQuery(ownId, (signal) => definitionsOf(scope, signal), never).value?.sources;
+  const versions = useQuery(ownId, (signal) => definitionsOf(scope, selection.filter, signal), never).value
+    ?.sources;
   const [chosenKey, setChosenKey] = useState<string>();
   const version = versions?.find((each) => each.processDefinitionKey === chosenKey) ?? versions?.[0];
   const key = version?.processDefinitionKey;
@@ -34,22 +34,27 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
 
   const filter = { ...atElement(selection.filter, fromId), processDefinitionKey: key };
   const body = { filter, moveInstructions: [{ sourceElementId: fromId, targetElementId: toId }] };
-  const count = useQuery(fromId && jsonOf(filter), (signal) =>
-    post<{ count: number }>(`/grevy${PATH}/count`, { filter }, signal),
-  ).value?.count;
+  const {
+    items: count,
+    status,
+    start,
+  } = useBatch(PATH, fromId === undefined ? undefined : filter, selection.onStarted);
   const instances = count === undefined ? 'instances' : counted(count, 'instance');
   return (
     <ActionDialog
       title="Move tokens"
       {...(fromId !== undefined &&
         toId !== undefined && {
-          effect: `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
+          effect:
+            count === undefined
+              ? status
+              : `Cancels ${nameIn(model, fromId)} and starts ${nameIn(model, toId)} in ${instances}.`,
         })}
       action={`Move tokens in ${instances}`}
       isReady={toId !== undefined && count !== undefined && count > 0}
       send={async () => ({
         text: `Moving tokens in ${instances}`,
-        held: () => startBatchOperation(PATH, body),
+        held: () => start(body),
       })}
     >
       {versions !== undefined && versions.length > 1 && (
@@ -86,7 +91,7 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
               onChange={setToId}
             />
           </label>
-          <SameAs command={undefined} call={callText('POST', PATH, jsonOf(body, 2))} />
+          <SameAs call={callText('POST', PATH, jsonOf(body, 2))} />
         </>
       )}
     </ActionDialog>

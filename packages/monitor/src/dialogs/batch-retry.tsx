@@ -1,14 +1,11 @@
 /** The dialog that retries the incidents of one cause, or those of the selected instances. */
 import type { ListedProblem } from '@grevy/api';
 import { incidentInPlainWords } from '@grevy/api/plain-words';
-import { startBatchOperation } from '../operations/start-batch-operation.js';
-import { SameAs } from '../parts/copy.js';
+import type { Selection } from '../instances/selection.js';
 import { ErrorMessage } from '../parts/error-message.js';
-import { jsonOf } from '../server/json-text.js';
-import { callText, searchCommand } from '../format/commands.js';
+import { searchCommand } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
-import { ActionDialog } from './action-dialog.js';
-import { useItemCount } from './use-item-count.js';
+import { BatchDialog } from './batch-dialog.js';
 
 interface BatchRetryProps {
   readonly problem: ListedProblem;
@@ -38,48 +35,42 @@ export function BatchRetry({ problem, causeId, definitionKeys }: BatchRetryProps
   );
 }
 
-interface RetryInstancesProps {
+interface RetryInstancesProps extends Omit<Selection, 'terms'> {
   /** The number of selected instances. */
   readonly count: number;
-  /** The filter that selects the instances, in the format of `POST /v2/process-instances/search`. */
-  readonly filter: object;
   readonly where: string;
   readonly message?: string;
   readonly command: string;
 }
 
-export function RetryInstances({ count, filter, where, message, command }: RetryInstancesProps) {
-  const path = '/process-instances/incident-resolution';
-  const body = { filter };
-  const { items, status } = useItemCount(path, body);
-  const incidents = items === undefined ? 'incidents' : counted(items, 'incident');
+export function RetryInstances({ count, where, message, ...batch }: RetryInstancesProps) {
   return (
-    <ActionDialog
-      title={`Retry ${incidents}`}
+    <BatchDialog
+      {...batch}
+      verb="Retry"
+      pending="Retrying"
+      noun="incident"
       subtitle={where}
-      action={`Retry ${incidents}`}
-      isReady={items !== undefined && items > 0}
-      send={async () => ({
-        text: `Retrying ${incidents}`,
-        held: () => startBatchOperation(path, body),
-      })}
+      path="/process-instances/incident-resolution"
     >
-      {message !== undefined && (
-        <div class="error-box">
-          <ErrorMessage message={message} />
-        </div>
+      {(items, incidents) => (
+        <>
+          {message !== undefined && (
+            <div class="error-box">
+              <ErrorMessage message={message} />
+            </div>
+          )}
+          <ul class="plain">
+            {items !== undefined && items !== count && (
+              <li>
+                The selection has {incidents} in {counted(count, 'instance')}, including called instances.
+              </li>
+            )}
+            <li>Each failed job is retried once.</li>
+            <li>Incidents that occur from now on are not included.</li>
+          </ul>
+        </>
       )}
-      <ul class="plain">
-        {items === undefined && <li>{status}</li>}
-        {items !== undefined && items !== count && (
-          <li>
-            The selection has {incidents} in {counted(count, 'instance')}, including called instances.
-          </li>
-        )}
-        <li>Each failed job is retried once.</li>
-        <li>Incidents that occur after the operation starts are not included.</li>
-      </ul>
-      <SameAs command={command} call={callText('POST', path, jsonOf(body, 2))} />
-    </ActionDialog>
+    </BatchDialog>
   );
 }

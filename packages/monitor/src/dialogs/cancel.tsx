@@ -1,14 +1,10 @@
 /** The dialogs that cancel one process instance, or all that a search has found. */
-import type { Term } from '@grevy/api/search';
-import { useState } from 'preact/hooks';
-import { startBatchOperation } from '../operations/start-batch-operation.js';
-import { Checkbox } from '../parts/checkbox.js';
-import { SameAs } from '../parts/copy.js';
-import { jsonOf } from '../server/json-text.js';
-import { callText, commandLine, searchCommand } from '../format/commands.js';
+import type { Selection } from '../instances/selection.js';
+import { commandLine, searchCommand } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
-import { useItemCount } from './use-item-count.js';
+import { BatchDialog, Skipped } from './batch-dialog.js';
+import { RequestDialog } from './request-dialog.js';
+import { useOption } from './use-option.js';
 
 const UNDO = 'You can undo this for 5 seconds.';
 
@@ -20,32 +16,28 @@ interface CancelInstanceProps {
 }
 
 export function CancelInstance({ processInstanceKey, running, calledCount }: CancelInstanceProps) {
-  const path = `/process-instances/${processInstanceKey}/cancellation`;
   const { option, flag, checkbox } = useSkipListeners();
   const called =
     calledCount === 0
       ? ''
       : `Also cancels ${counted(calledCount, 'called instance')}, including nested calls.`;
   return (
-    <ActionDialog
+    <RequestDialog
       title="Cancel this instance"
       isDangerous
       close="Go back"
       action="Cancel instance"
-      send={async () => ({
-        text: 'Canceling the instance',
-        held: () => postWithNotice(path, option, 'Instance canceled.'),
-      })}
+      pending="Canceling the instance"
+      path={`/process-instances/${processInstanceKey}/cancellation`}
+      body={option}
+      done="Instance canceled."
+      command={commandLine('cancel', processInstanceKey) + flag}
     >
       <p>
         Cancels the instance{running.length > 0 && ` at ${namesText(running)}`}. {called} {UNDO}
       </p>
       {checkbox}
-      <SameAs
-        command={commandLine('cancel', processInstanceKey) + flag}
-        call={callText('POST', path, option && jsonOf(option))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
@@ -57,65 +49,47 @@ function namesText(names: readonly string[]): string {
   return [shown.slice(0, -1).join(', '), ...shown.slice(-1)].filter((each) => each !== '').join(' and ');
 }
 
-interface CancelInstancesProps {
+interface CancelInstancesProps extends Selection {
   /** The number of selected instances. It may include ended or called instances, which are skipped. */
   readonly count: number;
-  readonly filter: object;
-  /** The same selection as `filter`, written as search terms for the equivalent `grevy` command. */
-  readonly terms: readonly Term[];
 }
 
-export function CancelInstances({ count, filter, terms }: CancelInstancesProps) {
-  const path = '/process-instances/cancellation';
+export function CancelInstances({ count, terms, ...selection }: CancelInstancesProps) {
   const { option, flag, checkbox } = useSkipListeners();
-  const body = { filter, ...option };
-  const { items, status } = useItemCount(path, { filter });
-  const instances = items === undefined ? 'instances' : counted(items, 'instance');
   return (
-    <ActionDialog
-      title={`Cancel ${instances}`}
+    <BatchDialog
+      {...selection}
+      verb="Cancel"
+      pending="Canceling"
       isDangerous
       close="Go back"
-      action={`Cancel ${instances}`}
-      isReady={items !== undefined && items > 0}
-      send={async () => ({
-        text: `Canceling ${instances}`,
-        held: () => startBatchOperation(path, body),
-      })}
+      path="/process-instances/cancellation"
+      options={option}
+      command={searchCommand('cancel', terms) + flag}
     >
-      {items === undefined && <p>{status}</p>}
-      {items !== undefined && items > 0 && (
-        <p>
-          Cancels {instances}, including any called instances. {UNDO} After that, a restart cannot undo
-          everything. Suspend stops instances without ending them.
-        </p>
+      {(items, instances) => (
+        <>
+          {Boolean(items) && (
+            <p>
+              Cancels {instances}, including any called instances. {UNDO} After that, a restart cannot undo
+              everything. Suspend stops instances without ending them.
+            </p>
+          )}
+          <Skipped items={items} count={count}>
+            You can cancel only active or suspended instances that have no parent, of processes on which you
+            have the permission CANCEL_PROCESS_INSTANCE.
+          </Skipped>
+          {checkbox}
+        </>
       )}
-      {items !== undefined && items < count && (
-        <p class="soft">
-          Skips {numberText(count - items)} of the {numberText(count)} selected. You can cancel only active or
-          suspended instances that have no parent, of processes on which you have the permission
-          CANCEL_PROCESS_INSTANCE.
-        </p>
-      )}
-      {checkbox}
-      <SameAs
-        command={searchCommand('cancel', terms) + flag}
-        call={callText('POST', path, jsonOf(body, 2))}
-      />
-    </ActionDialog>
+    </BatchDialog>
   );
 }
 
-/** Returns the "Skip listeners" checkbox, with the request option and the command-line flag that match its state. */
 function useSkipListeners() {
-  const [isChecked, setChecked] = useState(false);
-  return {
-    option: isChecked ? { skipListeners: true } : undefined,
-    flag: isChecked ? ' --skip-listeners' : '',
-    checkbox: (
-      <Checkbox isChecked={isChecked} onChange={setChecked}>
-        Skip listeners, and any clean-up that they would do
-      </Checkbox>
-    ),
-  };
+  return useOption(
+    'skipListeners',
+    '--skip-listeners',
+    'Skip listeners, and any clean-up that they would do',
+  );
 }

@@ -2,6 +2,7 @@
 import type { SignedInUser } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { DEFAULT_TENANT } from '../address.js';
+import { SelectField } from '../parts/select.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { ActionDialog } from './action-dialog.js';
 
@@ -29,14 +30,12 @@ function ChooseTenant({ tenantIds, verb, action }: ChooseTenantProps) {
   };
   return (
     <ActionDialog title="Choose a tenant" action={verb} isReady={tenantId !== ''} send={send}>
-      <label class="field">
-        <span>Tenant</span>
-        <select value={tenantId} onChange={({ currentTarget }) => setTenantId(currentTarget.value)}>
-          {['', ...tenantIds].sort().map((id) => (
-            <option key={id}>{id}</option>
-          ))}
-        </select>
-      </label>
+      <SelectField
+        label="Tenant"
+        options={['', ...tenantIds].sort().map((id) => [id, id])}
+        value={tenantId}
+        onChange={setTenantId}
+      />
     </ActionDialog>
   );
 }

@@ -11,6 +11,7 @@ import { SameAs } from '../parts/copy.js';
 import { openDialog, tell } from '../parts/stage.js';
 import { jsonOf } from '../server/json-text.js';
 import { get, post } from '../server/request.js';
+import { complete } from '../tasklist/commands.js';
 import { ActionDialog } from './action-dialog.js';
 import { DialogForm } from './dialog-form.js';
 import { VariablesField, variablesOf } from './variables-field.js';
@@ -56,14 +57,15 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
       action="Complete task"
       isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
       send={async () => {
-        await post(path, shownForm === undefined ? { variables: typed } : await collectFrom(viewer));
+        if (shownForm === undefined) await post(path, { variables: typed });
+        else await complete({ userTaskKey }, await collectFrom(viewer));
         return { text: 'Task completed.' };
       }}
     >
       {shownForm === undefined ? (
         <>
           <VariablesField text={text} onChange={setText} />
-          <SameAs command={undefined} call={callText('POST', path, jsonOf({ variables: typed }))} />
+          <SameAs call={callText('POST', path, jsonOf({ variables: typed }))} />
         </>
       ) : (
         <DialogForm

@@ -19,7 +19,7 @@ import { ActionDialog } from './action-dialog.js';
 const PATH = '/grevy/process-instances/erasure';
 const SHOWN_LINKS = 5;
 
-export function EraseCases({ filter, onErased }: { filter: object; onErased?: () => void }) {
+export function EraseCases({ filter, onErased }: { filter: object; onErased?: (() => void) | undefined }) {
   const [includeWaitingMessages, setIncludeWaitingMessages] = useState(false);
   const body = { filter, includeWaitingMessages };
   const { value: preview, rejection } = useQuery(
@@ -59,10 +59,7 @@ export function EraseCases({ filter, onErased }: { filter: object; onErased?: ()
           Also erase waiting messages
         </Checkbox>
       )}
-      <SameAs
-        command={undefined}
-        call={callText('POST', PATH, jsonOf({ ...body, maxCases: shown.maxCases }, 2))}
-      />
+      <SameAs call={callText('POST', PATH, jsonOf({ ...body, maxCases: shown.maxCases }, 2))} />
     </ActionDialog>
   );
 }

@@ -1,14 +1,13 @@
 /** The dialogs that trigger a waiting event by publishing a message, broadcasting a signal or setting variables. */
 import { useState } from 'preact/hooks';
-import { SameAs } from '../parts/copy.js';
 import { jsonOf } from '../server/json-text.js';
-import { send } from '../server/request.js';
-import { callText, commandInTenant, commandLine } from '../format/commands.js';
+import { commandInTenant, commandLine } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
+import { Field } from '../parts/field.js';
 import { NEEDS } from '../sign-in/needs.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
-import { TextField, VariablesField, variablesOf } from './variables-field.js';
+import { VariablesField, variablesOf } from './variables-field.js';
 import { useNamedTenant } from '../sign-in/tenants.js';
+import { RequestDialog } from './request-dialog.js';
 
 const whyNot = (name: string) => (name.trim() === '' ? 'Enter a name.' : undefined);
 
@@ -25,7 +24,6 @@ export function PublishMessage({
   const [key, setKey] = useState(correlationKey);
   const [businessId, setBusinessId] = useState('');
   const [variables, setVariables] = useState('{}');
-  const path = '/messages/publication';
   const namedTenant = useNamedTenant(tenantId);
   const body = {
     name,
@@ -35,40 +33,38 @@ export function PublishMessage({
     tenantId,
   };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Publish message"
       effect="In each process, the message is correlated to one instance that is waiting for this name and key."
       action="Publish"
       needs={NEEDS.publishMessage(name === '' ? undefined : name)}
       isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-      send={() => postWithNotice(path, body, 'Message published.')}
+      path="/messages/publication"
+      body={body}
+      done="Message published."
+      command={commandInTenant(
+        namedTenant,
+        'publish',
+        'message',
+        name,
+        '--correlation-key',
+        key,
+        ...(businessId === '' ? [] : ['--business-id', businessId]),
+        '--variables',
+        jsonOf(body.variables),
+      )}
     >
-      <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
-      <TextField name="Correlation key" value={key} onChange={setKey} />
-      <TextField name="Business ID (optional)" value={businessId} onChange={setBusinessId} />
+      <Field label="Name" value={name} onChange={setName} validationError={whyNot(name)} />
+      <Field label="Correlation key" value={key} onChange={setKey} />
+      <Field label="Business ID (optional)" value={businessId} onChange={setBusinessId} />
       <VariablesField text={variables} onChange={setVariables} />
-      <SameAs
-        command={commandInTenant(
-          namedTenant,
-          'publish',
-          'message',
-          name,
-          '--correlation-key',
-          key,
-          ...(businessId === '' ? [] : ['--business-id', businessId]),
-          '--variables',
-          jsonOf(body.variables),
-        )}
-        call={callText('POST', path, jsonOf(body))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
 export function BroadcastSignal({ signalName, tenantId }: { signalName: string; tenantId: string }) {
   const [name, setName] = useState(signalName);
   const [variables, setVariables] = useState('{}');
-  const path = '/signals/broadcast';
   const body = { signalName: name, variables: variablesOf(variables), tenantId };
   const command = commandInTenant(
     useNamedTenant(tenantId),
@@ -79,40 +75,38 @@ export function BroadcastSignal({ signalName, tenantId }: { signalName: string; 
     jsonOf(body.variables),
   );
   return (
-    <ActionDialog
+    <RequestDialog
       title="Broadcast signal"
       effect="The signal triggers every instance that is waiting for it, and every process that starts with it."
       action="Broadcast"
       isReady={whyNot(name) === undefined && validationErrorOfVariables(variables) === undefined}
-      send={() => postWithNotice(path, body, 'Signal broadcast.')}
+      path="/signals/broadcast"
+      body={body}
+      done="Signal broadcast."
+      command={command}
     >
-      <TextField name="Name" value={name} onChange={setName} validationError={whyNot(name)} />
+      <Field label="Name" value={name} onChange={setName} validationError={whyNot(name)} />
       <VariablesField text={variables} onChange={setVariables} />
-      <SameAs command={command} call={callText('POST', path, jsonOf(body))} />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
 export function MeetCondition({ condition, scopeKey }: { condition: string; scopeKey: string }) {
   const [variables, setVariables] = useState('{}');
-  const path = `/element-instances/${scopeKey}/variables`;
   const body = { variables: variablesOf(variables) };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Set variables"
       effect={`The event is triggered if this condition becomes true: ${condition}`}
       action="Set variables"
       isReady={validationErrorOfVariables(variables) === undefined}
-      send={async () => {
-        await send('PUT', path, body);
-        return { text: 'Variables set.' };
-      }}
+      method="PUT"
+      path={`/element-instances/${scopeKey}/variables`}
+      body={body}
+      done="Variables set."
+      command={commandLine('set', 'variables', scopeKey, '--variables', jsonOf(body.variables))}
     >
       <VariablesField text={variables} onChange={setVariables} />
-      <SameAs
-        command={commandLine('set', 'variables', scopeKey, '--variables', jsonOf(body.variables))}
-        call={callText('PUT', path, jsonOf(body))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }

@@ -1,13 +1,11 @@
 /** The dialogs in which an operator completes or fails a job, throws a BPMN error for it, or changes its priority. */
 import { useState } from 'preact/hooks';
-import { SameAs } from '../parts/copy.js';
-import type { Notice } from '../parts/stage.js';
 import { jsonOf } from '../server/json-text.js';
-import { send } from '../server/request.js';
-import { callText, commandLine } from '../format/commands.js';
+import { commandLine } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
-import { TextField, VariablesField, variablesOf } from './variables-field.js';
+import { Field } from '../parts/field.js';
+import { RequestDialog } from './request-dialog.js';
+import { VariablesField, variablesOf } from './variables-field.js';
 
 interface JobDialogProps {
   readonly jobKey: string;
@@ -28,14 +26,13 @@ interface CompleteJobProps extends JobDialogProps {
 
 export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJobProps) {
   const [variables, setVariables] = useState('{}');
-  const path = `/jobs/${jobKey}/completion`;
   const body = {
     variables: variablesOf(variables),
     ...(result && { result }),
     ...(isLeased && { ignoreLease: true }),
   };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Complete job"
       subtitle={elementName}
       effect={
@@ -45,23 +42,22 @@ export function CompleteJob({ jobKey, elementName, isLeased, result }: CompleteJ
       }
       action="Complete job"
       isReady={validationErrorOfVariables(variables) === undefined}
-      send={() => postWithNotice(path, body, 'Job completed.')}
+      path={`/jobs/${jobKey}/completion`}
+      body={body}
+      done="Job completed."
+      command={
+        result === undefined
+          ? commandLine(
+              ...(isLeased ? ['end-job'] : ['complete', 'job']),
+              jobKey,
+              '--variables',
+              jsonOf(body.variables),
+            )
+          : undefined
+      }
     >
       <VariablesField text={variables} onChange={setVariables} />
-      <SameAs
-        command={
-          result === undefined
-            ? commandLine(
-                ...(isLeased ? ['end-job'] : ['complete', 'job']),
-                jobKey,
-                '--variables',
-                jsonOf(body.variables),
-              )
-            : undefined
-        }
-        call={callText('POST', path, jsonOf(body))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
@@ -69,10 +65,9 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
   const [reason, setReason] = useState('');
   const [tries, setTries] = useState('0');
   const retries = /^\d{1,9}$/.test(tries.trim()) ? Number(tries) : undefined;
-  const path = `/jobs/${jobKey}/failure`;
   const body = { retries: retries ?? 0, errorMessage: reason, ...(isLeased && { ignoreLease: true }) };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Fail job"
       subtitle={elementName}
       effect={
@@ -82,59 +77,56 @@ export function FailJob({ jobKey, elementName, isLeased }: JobDialogProps) {
       }
       action="Fail job"
       isReady={retries !== undefined}
-      send={() => postWithNotice(path, body, 'Job marked as failed.')}
+      path={`/jobs/${jobKey}/failure`}
+      body={body}
+      done="Job marked as failed."
+      command={
+        isLeased
+          ? undefined
+          : commandLine('fail', 'job', jobKey, '--retries', String(body.retries), '--error-message', reason)
+      }
     >
-      <TextField name="Reason" value={reason} onChange={setReason} />
-      <TextField
-        name="Retries left"
+      <Field label="Reason" value={reason} onChange={setReason} />
+      <Field
+        label="Retries left"
         value={tries}
         onChange={setTries}
         validationError={retries === undefined ? 'Enter a whole number, 0 or more.' : undefined}
       />
-      <SameAs
-        command={
-          isLeased
-            ? undefined
-            : commandLine('fail', 'job', jobKey, '--retries', String(body.retries), '--error-message', reason)
-        }
-        call={callText('POST', path, jsonOf(body))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
 export function ThrowError({ jobKey, elementName, isLeased }: JobDialogProps) {
   const [errorCode, setErrorCode] = useState('');
   const [errorMessage, setErrorMessage] = useState('');
-  const path = `/jobs/${jobKey}/error`;
   const body = { errorCode, errorMessage, ...(isLeased && { ignoreLease: true }) };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Throw error"
       subtitle={elementName}
       effect="An error event with this code catches the error. Without one, an incident is raised."
       action="Throw error"
       isReady={errorCode !== ''}
-      send={() => postWithNotice(path, body, 'Error thrown.')}
+      path={`/jobs/${jobKey}/error`}
+      body={body}
+      done="Error thrown."
+      command={
+        isLeased
+          ? undefined
+          : commandLine(
+              'throwError',
+              'job',
+              jobKey,
+              '--error-code',
+              errorCode || 'CODE',
+              ...(errorMessage === '' ? [] : ['--error-message', errorMessage]),
+            )
+      }
     >
-      <TextField name="Error code" value={errorCode} onChange={setErrorCode} />
-      <TextField name="Message" value={errorMessage} onChange={setErrorMessage} />
-      <SameAs
-        command={
-          isLeased
-            ? undefined
-            : commandLine(
-                'throwError',
-                'job',
-                jobKey,
-                '--error-code',
-                errorCode || 'CODE',
-                ...(errorMessage === '' ? [] : ['--error-message', errorMessage]),
-              )
-        }
-        call={callText('POST', path, jsonOf(body))}
-      />
-    </ActionDialog>
+      <Field label="Error code" value={errorCode} onChange={setErrorCode} />
+      <Field label="Message" value={errorMessage} onChange={setErrorMessage} />
+    </RequestDialog>
   );
 }
 
@@ -146,31 +138,26 @@ export function ChangePriority({
   const [text, setText] = useState(String(current));
   const priority = Number(text);
   const isValid = /^-?\d+$/.test(text.trim()) && priority >= -MAX_PRIORITY - 1 && priority <= MAX_PRIORITY;
-  const path = `/jobs/${jobKey}`;
-  const body = { changeset: { priority: isValid ? priority : current } };
-  const change = async (): Promise<Notice> => {
-    await send('PATCH', path, body);
-    return { text: 'Priority changed.' };
-  };
+  const body = { changeset: { priority: isValid ? priority : current }, expected: { priority: current } };
   return (
-    <ActionDialog
+    <RequestDialog
       title="Change priority"
       subtitle={elementName}
       effect="Workers that poll get jobs with a higher priority first."
       action="Change priority"
       isReady={isValid}
-      send={change}
+      method="PATCH"
+      path={`/jobs/${jobKey}`}
+      body={body}
+      done="Priority changed."
+      command={commandLine('prioritize', jobKey, `--to=${body.changeset.priority}`)}
     >
-      <TextField
-        name="Priority"
+      <Field
+        label="Priority"
         value={text}
         onChange={setText}
         validationError={isValid ? undefined : 'Enter a whole number, such as 10 or -5.'}
       />
-      <SameAs
-        command={commandLine('prioritize', jobKey, `--to=${body.changeset.priority}`)}
-        call={callText('PATCH', path, jsonOf(body))}
-      />
-    </ActionDialog>
+    </RequestDialog>
   );
 }

@@ -11,6 +11,7 @@ import { callText, commandLine } from '../format/commands.js';
 import { HIDDEN } from '../format/json.js';
 import { hasMasks } from '../server/masks.js';
 import { ActionDialog } from './action-dialog.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 export function MakeTest({ processInstanceKey }: { processInstanceKey: string }) {
   const path = `/grevy/process-instances/${encodeURIComponent(processInstanceKey)}/records`;
@@ -30,7 +31,7 @@ export function MakeTest({ processInstanceKey }: { processInstanceKey: string })
       <p>The test takes the same path as this instance, with the same process, without a server.</p>
       {rejection !== undefined ? (
         <p class="red" role="alert">
-          {rejection.message}
+          {formatQueryRejection(rejection)}
         </p>
       ) : (
         <>

@@ -1,6 +1,5 @@
 /** Ends an element of an instance and starts another in its place. */
-import type { ModificationResult } from '@grevy/api';
-import { groupBy } from '@grevy/protocol/group-by';
+import type { ElementInstance, ModificationResult, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
 import { SameAs } from '../parts/copy.js';
@@ -9,6 +8,8 @@ import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
 import { callText, commandLine } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
+import { formatRejection } from '../format/rejections.js';
+import { never, useQuery } from '../server/use-query.js';
 import { ActionDialog } from './action-dialog.js';
 
 export interface MovedElement {
@@ -52,24 +53,33 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
   const [to, setTo] = useState(toId ?? targets[0]?.id ?? '');
   const source = sources.find(({ value }) => value === from);
   const target = model.elements.get(to);
-  const tokens = counted(source?.count ?? 1, 'token');
+  const isAll = source?.elementId === from;
+  const { value, rejection } = useQuery(
+    isAll ? from : undefined,
+    (signal) => tokensAt(processInstanceKey, from, signal),
+    never,
+  );
+  const all = value?.elementId === from ? value : undefined;
+  const tokens = counted(all?.count ?? source?.count ?? 1, 'token');
   const path = `/process-instances/${processInstanceKey}/modification`;
-  const sourceElementInstruction =
-    source?.elementId === from
-      ? { sourceType: 'byId', sourceElementId: from }
-      : { sourceType: 'byKey', sourceElementInstanceKey: from };
+  const sourceElementInstruction = isAll
+    ? { sourceType: 'byId', sourceElementId: from }
+    : { sourceType: 'byKey', sourceElementInstanceKey: from };
   const body = { moveInstructions: [{ sourceElementInstruction, targetElementId: to }] };
   return (
     <ActionDialog
       title="Move tokens"
       effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
       action={`Move ${tokens}`}
-      isReady={source !== undefined && target !== undefined}
+      isReady={source !== undefined && target !== undefined && (!isAll || all !== undefined)}
       send={async () => ({
         text: `Moving ${tokens}`,
         held: async () => {
           // Uses Grevy's own endpoint, because the standard one does not report whether a token was actually moved.
-          const { activatedElements } = await post<ModificationResult>(`/grevy${path}`, body);
+          const { activatedElements } = await post<ModificationResult>(
+            `/grevy${path}${all === undefined ? '' : `?maxSourceKey=${all.maxKey}`}`,
+            body,
+          );
           if (activatedElements === 0) return { text: 'Nothing was moved. The element is no longer active.' };
           return { text: `Moved to ${target?.name ?? to}.` };
         },
@@ -87,6 +97,7 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
         value={to}
         onChange={setTo}
       />
+      {rejection !== undefined && <p class="red">{formatRejection(rejection)}</p>}
       <SameAs
         command={commandLine('move', processInstanceKey, from, to)}
         call={callText('POST', path, jsonOf(body, 2))}
@@ -95,8 +106,25 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
   );
 }
 
+/** Counts the tokens at an element, and finds the newest. The page may have loaded only a part of a long history. */
+async function tokensAt(processInstanceKey: string, elementId: string, signal: AbortSignal) {
+  const search = (type?: string) =>
+    post<SearchPage<ElementInstance>>(
+      '/element-instances/search',
+      {
+        filter: { processInstanceKey, elementId, state: 'ACTIVE', type },
+        sort: [{ field: 'elementInstanceKey', order: 'DESC' }],
+        page: { limit: 1 },
+      },
+      signal,
+    );
+  const [{ items, page }, loops] = await Promise.all([search(), search('MULTI_INSTANCE_BODY')]);
+  const maxKey = items[0]?.elementInstanceKey ?? processInstanceKey;
+  return { elementId, maxKey, count: page.totalItems - loops.page.totalItems };
+}
+
 function sourcesOf(running: readonly MovedElement[]): readonly Source[] {
-  return [...groupBy(running, ({ elementId }) => elementId)].flatMap(([elementId, elements]) => {
+  return [...Map.groupBy(running, ({ elementId }) => elementId)].flatMap(([elementId, elements]) => {
     const [{ elementName } = { elementName: elementId }] = elements;
     const each = elements.map(({ elementInstanceKey: value }) => ({
       value,

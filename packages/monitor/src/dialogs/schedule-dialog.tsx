@@ -1,9 +1,7 @@
 /** Pauses or resumes the timer start events of a process. */
 import { DEFAULT_TENANT } from '../address.js';
-import { callText, commandLine } from '../format/commands.js';
-import { SameAs } from '../parts/copy.js';
-import { jsonOf } from '../server/json-text.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
+import { commandLine } from '../format/commands.js';
+import { RequestDialog } from './request-dialog.js';
 
 const CHANGES = {
   pause: {
@@ -36,10 +34,15 @@ export function ChangeSchedule({ change, tenantId, processDefinitionId, elementI
     ...(elementId === undefined ? [] : ['--element', elementId]),
     ...(tenantId === DEFAULT_TENANT ? [] : ['--tenant', tenantId]),
   );
-  const send = () => postWithNotice(path, body, done);
   return (
-    <ActionDialog title={`${action} schedule`} effect={effect} action={action} send={send}>
-      <SameAs command={command} call={callText('POST', path, jsonOf(body))} />
-    </ActionDialog>
+    <RequestDialog
+      title={`${action} schedule`}
+      effect={effect}
+      action={action}
+      path={path}
+      body={body}
+      done={done}
+      command={command}
+    />
   );
 }

@@ -1,14 +1,9 @@
 /** The dialogs that suspend or resume one process instance, or all that a search has found. */
-import type { Term } from '@grevy/api/search';
-import { useState } from 'preact/hooks';
-import { callText, commandLine, searchCommand } from '../format/commands.js';
-import { counted, numberText } from '../format/numbers.js';
-import { startBatchOperation } from '../operations/start-batch-operation.js';
-import { Checkbox } from '../parts/checkbox.js';
-import { SameAs } from '../parts/copy.js';
-import { jsonOf } from '../server/json-text.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
-import { useItemCount } from './use-item-count.js';
+import { commandLine, searchCommand } from '../format/commands.js';
+import type { Selection } from '../instances/selection.js';
+import { BatchDialog, Skipped } from './batch-dialog.js';
+import { RequestDialog } from './request-dialog.js';
+import { useOption } from './use-option.js';
 
 const CHANGES = {
   suspend: {
@@ -39,78 +34,53 @@ interface ChangeSuspensionProps {
 
 export function ChangeSuspension({ change, processInstanceKey, hasCalledInstances }: ChangeSuspensionProps) {
   const { verb, done, pathEnd, effect } = CHANGES[change];
-  const [withCalled, setWithCalled] = useState(false);
-  const path = `/process-instances/${processInstanceKey}/${pathEnd}`;
-  const body = withCalled ? { includeCalledInstances: true } : undefined;
+  const { option, flag, checkbox } = useWithCalled(change);
   return (
-    <ActionDialog
+    <RequestDialog
       title={`${verb} this instance`}
       action={`${verb} instance`}
-      send={() => postWithNotice(path, body, `Instance ${done}.`)}
+      path={`/process-instances/${processInstanceKey}/${pathEnd}`}
+      body={option}
+      done={`Instance ${done}.`}
+      command={commandLine(change, processInstanceKey) + flag}
     >
       <p>{effect}</p>
-      {hasCalledInstances && <WithCalled change={change} isChecked={withCalled} onChange={setWithCalled} />}
-      <SameAs
-        command={withFlag(commandLine(change, processInstanceKey), withCalled)}
-        call={callText('POST', path, body && jsonOf(body))}
-      />
-    </ActionDialog>
+      {hasCalledInstances && checkbox}
+    </RequestDialog>
   );
 }
 
-interface ChangeSuspensionsProps {
+interface ChangeSuspensionsProps extends Selection {
   readonly change: SuspensionChange;
   /** The number of selected instances, including those whose state does not allow the change. */
   readonly count: number;
-  readonly filter: object;
-  /** The same selection as `filter`, written as search terms for the equivalent `grevy` command. */
-  readonly terms: readonly Term[];
 }
 
-export function ChangeSuspensions({ change, count, filter, terms }: ChangeSuspensionsProps) {
+export function ChangeSuspensions({ change, count, terms, ...selection }: ChangeSuspensionsProps) {
   const { verb, pathEnd, eligible, effect } = CHANGES[change];
-  const [withCalled, setWithCalled] = useState(false);
-  const path = `/process-instances/${pathEnd}`;
-  const body = { filter, ...(withCalled && { includeCalledInstances: true }) };
-  const { items, status } = useItemCount(path, { filter });
-  const title = `${verb} ${items === undefined ? 'instances' : counted(items, 'instance')}`;
+  const { option, flag, checkbox } = useWithCalled(change);
   return (
-    <ActionDialog
-      title={title}
-      action={title}
-      isReady={items !== undefined && items > 0}
-      send={() => startBatchOperation(path, body)}
+    <BatchDialog
+      {...selection}
+      verb={verb}
+      path={`/process-instances/${pathEnd}`}
+      options={option}
+      command={searchCommand(change, terms) + flag}
     >
-      <p>{items === undefined ? status : effect}</p>
-      {items !== undefined && items < count && (
-        <p class="soft">
-          Skips {numberText(count - items)} of the {numberText(count)} selected. You can {change} only{' '}
-          {eligible} instances, of processes on which you have the permission SUSPEND_PROCESS_INSTANCE.
-        </p>
+      {(items) => (
+        <>
+          {items !== undefined && <p>{effect}</p>}
+          <Skipped items={items} count={count}>
+            You can {change} only {eligible} instances, of processes on which you have the permission
+            SUSPEND_PROCESS_INSTANCE.
+          </Skipped>
+          {checkbox}
+        </>
       )}
-      <WithCalled change={change} isChecked={withCalled} onChange={setWithCalled} />
-      <SameAs
-        command={withFlag(searchCommand(change, terms), withCalled)}
-        call={callText('POST', path, jsonOf(body, 2))}
-      />
-    </ActionDialog>
+    </BatchDialog>
   );
 }
 
-interface WithCalledProps {
-  readonly change: SuspensionChange;
-  readonly isChecked: boolean;
-  readonly onChange: (isChecked: boolean) => void;
-}
-
-function WithCalled({ change, isChecked, onChange }: WithCalledProps) {
-  return (
-    <Checkbox isChecked={isChecked} onChange={onChange}>
-      Also {change} called instances
-    </Checkbox>
-  );
-}
-
-function withFlag(command: string, withCalled: boolean): string {
-  return withCalled ? `${command} --with-called` : command;
+function useWithCalled(change: SuspensionChange) {
+  return useOption('includeCalledInstances', '--with-called', `Also ${change} called instances`);
 }

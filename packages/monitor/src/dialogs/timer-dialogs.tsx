@@ -1,10 +1,7 @@
 /** Fires a waiting timer, or gives it another due date. */
 import { useState } from 'preact/hooks';
-import { callText } from '../format/commands.js';
 import { timeText } from '../format/times.js';
-import { SameAs } from '../parts/copy.js';
-import { jsonOf } from '../server/json-text.js';
-import { ActionDialog, postWithNotice } from './action-dialog.js';
+import { RequestDialog } from './request-dialog.js';
 
 interface TimerProps {
   readonly timerKey: string;
@@ -13,17 +10,16 @@ interface TimerProps {
 }
 
 export function FireTimer({ timerKey, dueDate, repetitions }: TimerProps) {
-  const path = `/grevy/timers/${timerKey}/firing`;
   const rest = repetitions === 1 ? '' : ' Later occurrences keep their times.';
   return (
-    <ActionDialog
+    <RequestDialog
       title="Fire timer"
       effect={`The timer fires now instead of at ${timeText(dueDate)}.${rest}`}
       action="Fire"
-      send={() => postWithNotice(path, {}, 'Timer fired.')}
-    >
-      <SameAs command={undefined} call={callText('POST', path, '{}')} />
-    </ActionDialog>
+      path={`/grevy/timers/${timerKey}/firing`}
+      body={{}}
+      done="Timer fired."
+    />
   );
 }
 
@@ -31,17 +27,18 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
   const [localDate, setLocalDate] = useState(localDateOf(dueDate));
   const dueMs = Date.parse(localDate);
   const isValid = !Number.isNaN(dueMs);
-  const path = `/grevy/timers/${timerKey}/rescheduling`;
   const body = { dueDate: isValid ? new Date(dueMs).toISOString() : dueDate };
   const rest =
     repetitions === 1 ? '' : ' An interval continues from the new time; a cron expression keeps its times.';
   return (
-    <ActionDialog
+    <RequestDialog
       title="Reschedule timer"
       effect={`A time in the past fires the timer immediately.${rest}`}
       action="Reschedule"
       isReady={isValid}
-      send={() => postWithNotice(path, body, `Timer rescheduled to ${timeText(body.dueDate)}.`)}
+      path={`/grevy/timers/${timerKey}/rescheduling`}
+      body={body}
+      done={`Timer rescheduled to ${timeText(body.dueDate)}.`}
     >
       <label class={isValid ? 'field' : 'field wrong'}>
         <span>Due date (local time)</span>
@@ -52,8 +49,7 @@ export function RescheduleTimer({ timerKey, dueDate, repetitions }: TimerProps) 
           onInput={({ currentTarget }) => setLocalDate(currentTarget.value)}
         />
       </label>
-      <SameAs command={undefined} call={callText('POST', path, jsonOf(body))} />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 

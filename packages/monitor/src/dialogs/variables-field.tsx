@@ -1,4 +1,4 @@
-/** The input fields that dialogs share: one for variables as JSON, and one for a line of text. */
+/** The field in which a dialog takes variables as JSON. */
 import { validationErrorOfVariables } from '../format/json.js';
 import { JsonText } from '../server/json-text.js';
 
@@ -19,30 +19,6 @@ export function VariablesField({ text, onChange, rows = 4 }: VariablesFieldProps
         spellcheck={false}
         value={text}
         aria-invalid={validationError !== undefined}
-        onInput={({ currentTarget }) => onChange(currentTarget.value)}
-      />
-      {validationError !== undefined && <em>{validationError}</em>}
-    </label>
-  );
-}
-
-export function TextField({
-  name,
-  value,
-  onChange,
-  validationError,
-}: {
-  name: string;
-  value: string;
-  onChange: (value: string) => void;
-  validationError?: string | undefined;
-}) {
-  return (
-    <label class={`field${validationError === undefined ? '' : ' wrong'}`}>
-      <span>{name}</span>
-      <input
-        value={value}
-        spellcheck={false}
         onInput={({ currentTarget }) => onChange(currentTarget.value)}
       />
       {validationError !== undefined && <em>{validationError}</em>}

@@ -57,7 +57,8 @@ export async function referenceOf(file: File): Promise<Data> {
     return reference;
   } catch (error) {
     if (!(error instanceof Rejection)) throw error;
-    const reason = error.status === 413 ? texts.problems.tooLarge : error.message;
+    const reason =
+      { 403: texts.problems.forbidden, 413: texts.problems.tooLarge }[error.status] ?? error.message;
     throw new Error(texts.form.notUploaded(file.name, reason), { cause: error });
   }
 }

@@ -1,7 +1,16 @@
 /**
  * Holds the user's form entries, including the state that exists only in the browser: unparsable texts, chosen files and drafts.
  */
-import type { FilledField, FilledForm, FilledRow } from '@grevy/forms';
+import {
+  childOf,
+  digestOf,
+  type FilledField,
+  type FilledForm,
+  type FilledRow,
+  itemsOf,
+  memoized,
+  writeValue,
+} from '@grevy/forms';
 import { expectedReferenceOf, placeholderOf, referenceOf } from './documents.js';
 import { choiceOf, drawnChoiceOf, drawnValueOf, entryOf, hasOptions } from './drawn-values.js';
 import { type InvalidEntry, isInvalidEntry } from './form-values.js';
@@ -9,7 +18,7 @@ import { type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
 
 /** What a person has entered and not submitted. */
 export interface Draft {
-  /** The entered values, structured like the form's variables. */
+  /** The entered values, structured like the form's variables. The entries for a stored list are below its digest. */
   readonly data: Data;
   /** The names of the chosen files. Only the names are kept, because a web page cannot reopen a file by itself. */
   readonly fileNames: readonly string[];
@@ -18,9 +27,26 @@ export interface Draft {
 /** The property in which a draft stores a row's original index, so that the row is recognized after other rows were removed. */
 const ROW = '__row';
 
+/** The prefix of the properties of a draft that are named after the digest of a stored list. */
+const LIST = '__list ';
+
 export class FormEntries {
   readonly #invalid = new Map<FilledField, InvalidEntry>();
   readonly #files = new Map<FilledField, readonly File[]>();
+
+  /**
+   * Returns where a draft has a field's entry. Only its position identifies a row, so the entries for a stored list are kept below
+   * the digest of that list, where they are not found once it has changed. The list is digested as the page has it, with masks.
+   */
+  readonly #pathOf = memoized(({ opened: { binding, scope }, isList }: FilledField): readonly string[] => {
+    let value = scope.list === undefined ? scope.variables : undefined;
+    for (const name of isList ? binding.path : binding.path.slice(0, -1)) {
+      value = childOf(value, name);
+      const rows = itemsOf(value);
+      if (rows !== undefined) return [LIST + digestOf(writeValue(rows)), ...binding.path];
+    }
+    return binding.path;
+  });
 
   constructor(readonly form: FilledForm) {}
 
@@ -78,7 +104,7 @@ export class FormEntries {
 
   restore(data: unknown, row: FilledRow = this.form.root): void {
     for (const field of row.fields.values()) {
-      const saved = valueAt(data, field.opened.binding.path);
+      const saved = valueAt(data, this.#pathOf(field));
       if (saved === undefined || !field.isReachable || field.isComputed || isPicker(field)) continue;
       if (!field.isList) this.enter(field, saved, entryOf);
       else if (Array.isArray(saved)) {
@@ -92,11 +118,22 @@ export class FormEntries {
     }
   }
 
+  /** Whether a draft has entries that `restore` leaves out, because they were made for another list than the stored one. */
+  hasOutdatedLists(data: Data): boolean {
+    const paths = [...this.form.root.fields.values()]
+      .map(this.#pathOf)
+      .filter(([name]) => name?.startsWith(LIST));
+    return (
+      Object.keys(data).some((name) => name.startsWith(LIST) && !paths.some(([list]) => list === name)) ||
+      paths.some((path) => valueAt(data, path.slice(1)) !== undefined)
+    );
+  }
+
   /** Returns the draft of a row, or undefined if the user has entered nothing in it. */
   #draftOf(row: FilledRow): unknown {
     return [...row.fields.values()].reduce<unknown>((data, field) => {
       const saved = field.isList ? this.#draftOfList(field) : this.#draftOfField(field);
-      return saved === undefined ? data : withValueAt(data, field.opened.binding.path, saved);
+      return saved === undefined ? data : withValueAt(data, this.#pathOf(field), saved);
     }, undefined);
   }
 

@@ -2,6 +2,7 @@
  * Translates the texts of form-js into the page's language. `scripts/build/form-js-texts.mjs` patches form-js so that its
  * hard-coded texts are translated here too.
  */
+import { containsWords } from '@grevy/api/search';
 import type { BrokenRule } from '@grevy/forms';
 import { texts } from '../texts/texts.js';
 import { localNumberText } from './number-entry.js';
@@ -47,4 +48,9 @@ export function formatBrokenRule(
   if (rule === 'pattern') return patternText || patternMessage(value);
   const text = (rule === 'decimalDigits' && FEW_DIGITS_TEXTS[Number(value)]) || RULE_TEXTS[rule];
   return translate(text, { value, previousValue: value, nextValue });
+}
+
+/** Returns the test by which a select finds its options. The typed text is one phrase, so accents are ignored but `C#` is not `C`. */
+export function findsLabel(typed: string): (label: string) => boolean {
+  return containsWords(typed === '' ? '' : JSON.stringify(typed));
 }

@@ -29,6 +29,7 @@ export function FormView(props: FormViewProps) {
   const [isOpen, setOpen] = useState(false);
   const [failure, setFailure] = useState<{ readonly error: unknown }>();
   const [syntaxError, setSyntaxError] = useState<string>();
+  const [isDraftOutdated, setDraftOutdated] = useState(false);
   const blockedHosts = useBlockedHosts();
 
   useEffect(() => {
@@ -44,6 +45,7 @@ export function FormView(props: FormViewProps) {
         onEdit: (edited) => latest.current.onEdit?.(edited),
         onChange: (changed) => latest.current.onChange?.(changed),
         onSubmit: () => latest.current.onSubmit?.(),
+        onOutdatedDraft: () => setDraftOutdated(true),
         onInvalidExpression: (message) => setSyntaxError((first) => first ?? message),
         onFailure: (error) => setFailure({ error }),
       });
@@ -66,6 +68,11 @@ export function FormView(props: FormViewProps) {
   return (
     <div class="form" aria-busy={!isOpen && failure === undefined}>
       {failure !== undefined && <Failure error={failure.error} />}
+      {isDraftOutdated && (
+        <p class="remark warning" role="status">
+          {texts.form.outdatedDraft}
+        </p>
+      )}
       {blockedHosts.length > 0 && <p class="form-blocked">{texts.form.blocked(blockedHosts.join(', '))}</p>}
       {syntaxError !== undefined && (
         <div class="form-blocked">

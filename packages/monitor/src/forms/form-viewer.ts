@@ -1,6 +1,7 @@
 /** Renders a form with form-js. This module and form-js are loaded only when a form opens (ADR 139). */
 import { Form } from '@bpmn-io/form-js-viewer';
 import {
+  digestOf,
   FEEL_PROPERTIES,
   type FilledField,
   FilledForm,
@@ -39,6 +40,8 @@ export interface FormContent {
 export interface FormSubmission {
   readonly variables: object;
   readonly keptValues?: object;
+  /** The digests of the stored variables that `variables` replaces, so that the server overwrites no later change. */
+  readonly expectedVariables?: object;
 }
 
 export interface FormListeners {
@@ -47,6 +50,8 @@ export interface FormListeners {
   readonly onChange: (viewer: FormViewer) => void;
   /** Called when the user presses the form's own submit button or Enter. */
   readonly onSubmit: () => void;
+  /** Called if the draft has entries for a list that has changed since, which are left out. */
+  readonly onOutdatedDraft?: () => void;
   /** Called if an expression of the form has a syntax error. */
   readonly onInvalidExpression: (message: string) => void;
   /** Called if rendering the form fails after its schema was imported. */
@@ -126,13 +131,15 @@ export class FormViewer {
       onRows((list, index) => list.rows.splice(index, 1)),
     );
     form.on('submit', () => listeners.onSubmit());
-    form.on('reset', () => {
+    // The reset of form-js would restore its initial data, which is empty here.
+    form.reset = () => {
       entries.discard();
       this.#visited.clear();
       onEdit();
-    });
+    };
     syntaxErrorsOf(this.#filled).forEach(listeners.onInvalidExpression);
     entries.restore(draft?.data);
+    if (draft !== undefined && entries.hasOutdatedLists(draft.data)) listeners.onOutdatedDraft?.();
     const imported = form.importSchema(this.#schema);
     redraw();
     await imported;
@@ -155,8 +162,12 @@ export class FormViewer {
     await this.validate();
     try {
       const { variables, keptValues } = sentVariables(this.#filled, latest);
+      const names = Object.keys(JSON.parse(variables) as object);
       return {
         variables: new JsonText(variables),
+        ...(latest && {
+          expectedVariables: Object.fromEntries(names.map((name) => [name, digestOf(latest.get(name))])),
+        }),
         ...(Object.keys(keptValues).length > 0 && { keptValues }),
       };
     } catch (error) {
@@ -203,7 +214,8 @@ export class FormViewer {
   #redraw(): void {
     this.#filled.update(Date.now());
     const data = drawnValueOf(this.#filled.root.scope.data(false));
-    this.#form._setState({ data, initialData: data });
+    // form-js merges the initial data into what its texts read, which would bring back the values of hidden fields.
+    this.#form._setState({ data, initialData: {} });
   }
 }
 

@@ -1,10 +1,12 @@
 /** Renders a web page. If the server is a copy that was restored from a backup, a line above every screen says so. */
 import { type ComponentChild, render } from 'preact';
 import { texts } from '../texts/texts.js';
+import { ignoreRepeatedPresses } from './single-presses.js';
 
 export function renderPage(page: ComponentChild): void {
   const place = document.getElementById('app');
   if (place === null) return;
+  ignoreRepeatedPresses();
   render(
     <>
       {document.documentElement.hasAttribute('data-copy') && (

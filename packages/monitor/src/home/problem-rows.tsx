@@ -180,7 +180,11 @@ function IncidentAction({ problem }: KindProps) {
   }
   if (processInstanceKey === undefined) return null;
   return mayFix && element !== undefined ? (
-    <a class="button" data-retry href={toInstance(processInstanceKey, { element, do: 'fix' })}>
+    <a
+      class="button"
+      data-retry
+      href={toInstance(processInstanceKey, { element, do: 'fix', incident: problem.incidentKey })}
+    >
       Fix and retry…
     </a>
   ) : (

@@ -13,6 +13,7 @@ import {
   type Turn,
 } from './conversations.js';
 import { loadConversation } from './load-conversation.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 /**
  * How many conversations are loaded at a time. Each may cost a request, and a multi-instance agent has a conversation for each
@@ -56,7 +57,9 @@ function AgentConversation({ source, model }: { source: ConversationSource; mode
   return (
     <div class="conversation">
       <h2>Conversation{conversation && ` of ${nameIn(model, conversation.elementId)}`}</h2>
-      <p class="soft">{rejection?.message ?? (conversation && usageOf(conversation))}</p>
+      <p class="soft">
+        {(rejection && formatQueryRejection(rejection)) ?? (conversation && usageOf(conversation))}
+      </p>
       <ol>
         {conversation?.turns.map((turn, index) => (
           <TurnItem key={index} turn={turn} />

@@ -81,10 +81,7 @@ export function turnsOf(conversation: unknown): readonly Turn[] {
     }));
 }
 
-/**
- * Returns the text of a message. Messages of long conversations have only `content`, and messages from earlier releases only
- * `text`.
- */
+/** Returns the text of a message. A message that an earlier release stored may have only `text`. */
 function textOfMessage({ text, content }: Data): string {
   return (
     textOf(text) ||

@@ -18,6 +18,7 @@ import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
 import { type Concerns, useQuery } from '../server/use-query.js';
 import { valueLinesOf } from './event-values.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 const EVENTS_PER_STEP = 200;
 /** How many characters of an event's variables are shown while they are collapsed. */
@@ -67,7 +68,7 @@ export function Events({ instanceKey, concerns, selected }: EventsProps) {
         (isAtEnd.current = scrollHeight - scrollTop - clientHeight < 2)
       }
     >
-      {rejection !== undefined && <p class="soft">{rejection.message}</p>}
+      {rejection !== undefined && <p class="soft">{formatQueryRejection(rejection)}</p>}
       {events === undefined && rejection === undefined && <Loading />}
       {events !== undefined && (
         <>

@@ -1,6 +1,5 @@
 /** Loads the tree of an instance's element instances and flattens it into rows. Children follow directly after their parent. */
 import type { HistoryEntry, HistoryPage } from '@grevy/api';
-import { groupBy } from '@grevy/protocol/group-by';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { get } from '../server/request.js';
 import { ofInstance, useQuery } from '../server/use-query.js';
@@ -74,7 +73,7 @@ async function historyRows(
 }
 
 function rowsOf(entries: readonly HistoryEntry[]): readonly HistoryRow[] {
-  const inside = groupBy(entries, ({ scopeKey }) => scopeKey);
+  const inside = Map.groupBy(entries, ({ scopeKey }) => scopeKey);
   const rows: HistoryRow[] = [];
   const add = (scopeKey: string | null, depth: number): void => {
     for (const entry of inside.get(scopeKey) ?? []) {

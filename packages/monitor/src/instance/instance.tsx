@@ -1,7 +1,7 @@
 /** The page of one process instance. It shows the path that the instance took, its wait states, its history and its variables. */
 import type { InstanceAt, InstanceStep, WaitState } from '@grevy/api';
 import { useContext, useEffect, useMemo, useRef } from 'preact/hooks';
-import { setQuery } from '../address.js';
+import { redirect, setQuery } from '../address.js';
 import { canStart, MoveTokens } from '../dialogs/move-tokens.js';
 import { Diagram } from '../diagram/diagram.js';
 import { isScope, type Model, modelOf, nameIn } from '../diagram/model.js';
@@ -10,7 +10,7 @@ import { isConnectorTask } from '../elements/element-settings.js';
 import { EditVariables } from '../repair/edit-variables.js';
 import { Fix } from '../repair/fix.js';
 import { Key } from '../parts/key.js';
-import { openDialog } from '../parts/stage.js';
+import { openDialog, tell } from '../parts/stage.js';
 import { CanWrite } from '../parts/write-button.js';
 import { anyChange, never, ofInstance, useQuery } from '../server/use-query.js';
 import { useJobTypes } from '../server/use-job-types.js';
@@ -36,6 +36,7 @@ import { editableScopes, scopesOf } from './variable-scopes.js';
 import { Variables } from './variables.js';
 import { withArrivals, withJoins } from './waiting-joins.js';
 import { Why } from './why.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 const NO_ROWS: readonly HistoryRow[] = [];
 const NO_PLACES: readonly WaitState[] = [];
@@ -71,7 +72,7 @@ export function InstancePage({ instanceKey, query }: { instanceKey: string; quer
         <p class="nothing">
           {rejection.status === 404
             ? 'There is no instance with this key. It may have been deleted, or its retention may have passed.'
-            : rejection.message}
+            : formatQueryRejection(rejection)}
         </p>
       </main>
     );
@@ -157,12 +158,15 @@ function Loaded({ instanceKey, query, facts, model, isModelForbidden }: LoadedPr
     if (!mayFix) return;
     if (query.get('do') !== 'fix' || facts === undefined || (model === undefined && !isModelForbidden))
       return;
+    const named = query.get('incident');
     const bad = facts.places.find(
       ({ reason, elementId }) =>
-        reason.kind === 'INCIDENT' && (selected === undefined || elementId === selected),
+        reason.kind === 'INCIDENT' &&
+        (named === null ? selected === undefined || elementId === selected : reason.incidentKey === named),
     );
-    setQuery({ do: '' });
-    if (bad !== undefined) fix(bad);
+    setQuery({ do: '', incident: '' }, redirect);
+    if (bad === undefined) tell({ text: 'This incident is already resolved.' });
+    else fix(bad);
   }, [facts === undefined, model === undefined, isModelForbidden, mayFix]);
   useInstanceKeys(timeline, at, facts?.places ?? []);
   const canWrite = useContext(CanWrite);

@@ -12,6 +12,7 @@ import { CopyButton } from '../parts/copy-button.js';
 import { splitAtDocuments } from '../values/document-parts.js';
 import { JsonPreview, JsonValue } from '../values/json-value.js';
 import { isTruncated, type ShownVariable, textToCopy, wholeValueOf } from './whole-values.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 const SHOWN_CHANGES = 20;
 
@@ -87,7 +88,11 @@ function WholeValue({ variable, context: { position, concerns } }: PartProps) {
   const hasDocuments = useMemo(() => splitAtDocuments(json).some((part) => typeof part !== 'string'), [json]);
   return (
     <>
-      {whole === undefined && <p class="var-note soft">{rejection?.message ?? 'Loading the whole value…'}</p>}
+      {whole === undefined && (
+        <p class="var-note soft">
+          {(rejection && formatQueryRejection(rejection)) ?? 'Loading the whole value…'}
+        </p>
+      )}
       <div>{showsJson ? <span class="json">{prettyJson(json)}</span> : <JsonValue json={json} />}</div>
       {hasDocuments && (
         <button type="button" class="link" onClick={() => setShowsJson(!showsJson)}>

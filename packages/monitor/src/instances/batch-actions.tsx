@@ -51,13 +51,13 @@ export function BatchActions({ count, selection, within }: BatchActionsProps) {
       )}
       <WriteButton
         needs={NEEDS.batchDelete(processDefinitionId)}
-        onClick={() => openDialog(<DeleteInstances count={count} filter={selection.filter} />)}
+        onClick={() => openDialog(<DeleteInstances count={count} {...selection} />)}
       >
         Delete…
       </WriteButton>
       <WriteButton
         needs={NEEDS.batchDelete(processDefinitionId)}
-        onClick={() => openDialog(<EraseCases filter={selection.filter} />)}
+        onClick={() => openDialog(<EraseCases filter={selection.filter} onErased={selection.onStarted} />)}
       >
         Erase…
       </WriteButton>

@@ -5,9 +5,9 @@
 import { lineOf, literalValue, type Operator, type Term } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
 import { setQuery, useAddress } from '../address.js';
-import { TextField } from '../dialogs/variables-field.js';
 import { STATE_WORDS } from '../format/states.js';
 import { Dialog } from '../parts/dialog.js';
+import { Field } from '../parts/field.js';
 import { Select, SelectField } from '../parts/select.js';
 import { closeDialog, openDialog } from '../parts/stage.js';
 import { DEFAULT_FILTER, filterTextOf, parsedFilter, queryOf, valueOfTerm, withoutTerms } from './filter.js';
@@ -102,7 +102,7 @@ function AddFilter() {
         }}
       />
       {field === VARIABLE && (
-        <TextField name="Name, such as total or customer.city" value={variable} onChange={setVariable} />
+        <Field label="Name, such as total or customer.city" value={variable} onChange={setVariable} />
       )}
       <SelectField
         label="Comparison"
@@ -110,14 +110,12 @@ function AddFilter() {
         options={Object.entries(field.comparisons)}
         onChange={setComparison}
       />
-      {field.isDate ? (
-        <label class="field">
-          <span>Day</span>
-          <input type="date" value={value} onInput={({ currentTarget }) => setValue(currentTarget.value)} />
-        </label>
-      ) : (
-        <TextField name="Value" value={value} onChange={setValue} />
-      )}
+      <Field
+        label={field.isDate ? 'Day' : 'Value'}
+        kind={field.isDate ? 'date' : 'text'}
+        value={value}
+        onChange={setValue}
+      />
       {isFilled && <p class={problem === undefined ? 'soft' : 'red'}>{problem ?? <code>{term}</code>}</p>}
     </Dialog>
   );

@@ -1,8 +1,8 @@
 /** The search box that filters a list of instances. While it is empty, the list shows the active instances. */
-import { useEffect, useState } from 'preact/hooks';
 import { setQuery } from '../address.js';
 import { Icon } from '../parts/icon.js';
 import { isNarrow } from '../parts/narrow.js';
+import { useTyped } from '../parts/use-typed.js';
 import { queryOf } from './filter.js';
 
 /**
@@ -10,8 +10,7 @@ import { queryOf } from './filter.js';
  * @param text the search text from the URL, or undefined if there is none
  */
 export function FilterLine({ text = '' }: { text: string | undefined }) {
-  const [typed, setTyped] = useState(text);
-  useEffect(() => setTyped(text), [text]);
+  const [typed, setTyped] = useTyped(text);
   return (
     <label class="line">
       <Icon name="search" size={13} />

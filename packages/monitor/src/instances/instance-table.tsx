@@ -29,7 +29,7 @@ import { InstanceRow, processNameOf } from './instance-row.js';
 import { NoInstances } from './no-instances.js';
 import { SavedViews } from './saved-views.js';
 import { SearchNote } from './search-note.js';
-import type { Selection } from './selection.js';
+import { ALL, NONE, type Selection, without } from './selection.js';
 import { chosenOrder, SortableHead, SortChoice } from './sorting.js';
 import { useStableRows } from './stable-rows.js';
 import { type FoundInstances, useFoundInstances } from './use-found-instances.js';
@@ -113,15 +113,16 @@ export function InstanceTable({
   // The server cannot sort by an instance's display name, so that column is sortable only if all display names are business IDs.
   const isSortableByCase =
     order.field === 'businessId' || shown.rows.every(({ caseName, businessId }) => caseName === businessId);
-  const [picked, setChosen] = useState<ReadonlySet<string> | 'all'>(new Set());
+  const [picked, setPicked] = useState(NONE);
   useEffect(() => {
-    setChosen(new Set());
+    setPicked(NONE);
     setLimit(ROWS_PER_PAGE);
   }, [search]);
 
   // An instance that has left the list is no longer selected.
   const isShown = new Set(shown.rows.map(({ processInstanceKey }) => processInstanceKey));
-  const chosen = picked === 'all' ? picked : new Set([...picked].filter((key) => isShown.has(key)));
+  const { isAll } = picked;
+  const pickedKeys = picked.keys.filter((key) => isShown.has(key));
   // "Select all" skips the instances that match the search only as a substring, because they may belong to another customer. Each
   // of them must be selected with its own checkbox.
   const isWider = new Set(widerKeys);
@@ -130,7 +131,7 @@ export function InstanceTable({
   const isTotalExact = exact?.isTotalExact !== false;
   const andMore = isTotalExact ? '' : '+';
   const isKnown = found.rows !== undefined && (total > 0 || !found.isWiderPending);
-  const count = chosen === 'all' ? exactTotal : chosen.size;
+  const count = isAll ? exactTotal - pickedKeys.length : pickedKeys.length;
   const processId = within.processDefinitionId;
   // A search in the display names of instances cannot be expressed as a REST filter. For such a search, a batch operation is
   // given the keys of the instances that were found.
@@ -139,13 +140,16 @@ export function InstanceTable({
     foundKeys === undefined
       ? { filter: whole, terms: [...withinTerms, ...tenantTerms(within.tenantId), ...terms] }
       : selectionOfKeys(foundKeys);
-  const selection = chosen === 'all' ? all : selectionOfKeys([...chosen]);
-  const retry = (count: number, { filter, terms }: Selection) => {
-    const command = resolveCommand(terms, within.processDefinitionKey);
-    openDialog(<RetryInstances count={count} filter={filter} where={where} command={command} />);
+  // "All" is a filter, which would go on to select the instances that start later. So it ends with its operation.
+  const onStarted = () => setPicked((now) => (now === picked ? NONE : now));
+  const selection = isAll ? { ...without(all, picked.keys), onStarted } : selectionOfKeys(pickedKeys);
+  const isWhole = isAll && picked.keys.length === 0;
+  const retry = (count: number, selected: Selection) => {
+    const command = resolveCommand(selected.terms, within.processDefinitionKey);
+    openDialog(<RetryInstances count={count} {...selected} where={where} command={command} />);
   };
   const openExport = () => {
-    const isWholeList = count === 0 || (chosen === 'all' && widerKeys.length === 0);
+    const isWholeList = count === 0 || (isWhole && widerKeys.length === 0);
     const listed = isTotalExact ? counted(total, 'instance') : 'All instances';
     const exactKeys = exact?.rows.map(({ processInstanceKey }) => processInstanceKey) ?? [];
     const ofList = widerKeys.length === 0 ? all : selectionOfKeys([...exactKeys, ...widerKeys]);
@@ -158,10 +162,15 @@ export function InstanceTable({
       />,
     );
   };
+  const isChosen = (key: string) => (isAll && !isWider.has(key)) !== picked.keys.includes(key);
   const toggle = (key: string) => {
-    const next = new Set(chosen === 'all' ? [...isShown].filter((each) => !isWider.has(each)) : chosen);
-    if (!next.delete(key)) next.add(key);
-    setChosen(next);
+    // If all rows are loaded, "all" becomes the list of their keys, to which a substring match can be added.
+    const isListed = isAll && isTotalExact && exact?.rows.length === exactTotal;
+    const keys = new Set(
+      isListed ? exact.rows.map((row) => row.processInstanceKey).filter(isChosen) : picked.keys,
+    );
+    if (!keys.delete(key)) keys.add(key);
+    setPicked({ isAll: isAll && !isListed, keys: [...keys] });
   };
   return (
     <section class="instances" aria-label="Instances">
@@ -185,10 +194,10 @@ export function InstanceTable({
           <div class="chosen">
             <b class="num">
               {numberText(count)}
-              {chosen === 'all' && andMore} selected
+              {isAll && andMore} selected
             </b>
-            {chosen !== 'all' && (exactTotal > count || !isTotalExact) && (
-              <button type="button" class="link" onClick={() => setChosen('all')}>
+            {!isWhole && (exactTotal > count || !isTotalExact) && (
+              <button type="button" class="link" onClick={() => setPicked(ALL)}>
                 Select all {numberText(exactTotal)}
                 {andMore}
                 {widerKeys.length > 0 && ' exact matches'}
@@ -270,8 +279,8 @@ export function InstanceTable({
                       : undefined
                   }
                   disabled={exactTotal === 0}
-                  checked={chosen === 'all'}
-                  onChange={() => setChosen(chosen === 'all' ? new Set() : 'all')}
+                  checked={isWhole}
+                  onChange={() => setPicked(isWhole ? NONE : ALL)}
                 />
               </th>
               {hasCases && !isSortableByCase ? (
@@ -319,11 +328,7 @@ export function InstanceTable({
                 showsProcess={showsProcess}
                 showsEnd={order.field === 'endDate'}
                 columns={columns}
-                isChosen={
-                  chosen === 'all'
-                    ? !isWider.has(instance.processInstanceKey)
-                    : chosen.has(instance.processInstanceKey)
-                }
+                isChosen={isChosen(instance.processInstanceKey)}
                 onToggle={toggle}
               />
             ))}

@@ -15,6 +15,7 @@ import {
   isSearchForCases,
   widerLineOf,
 } from './find-instances.js';
+import { formatQueryRejection } from '../format/rejections.js';
 
 export interface FoundInstances {
   /**
@@ -61,6 +62,7 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
   const omitted = (wider.list?.caseSearch?.processInstanceKeys ?? []).filter(
     (key) => repeated.has(key) && !exactKeys.has(key),
   );
+  const rejection = exact.rejection ?? wider.rejection;
   return {
     exact: exact.list,
     wider: wider.list,
@@ -70,7 +72,7 @@ export function useFoundInstances(query: InstanceQuery | undefined, concerns: Co
     widerKeys,
     hasOmitted:
       omitted.length + (exact.list?.omittedInstances ?? 0) + (wider.list?.omittedInstances ?? 0) > 0,
-    rejection: (exact.rejection ?? wider.rejection)?.message,
+    rejection: rejection && formatQueryRejection(rejection),
   };
 }
 

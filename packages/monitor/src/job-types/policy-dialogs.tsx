@@ -1,14 +1,21 @@
 /** The dialogs that edit, pause, resume and delete a job policy. */
 import type { JobPolicy } from '@grevy/api';
-import { formatPolicy, formatPolicyName, hasSameScope, type PolicyScope } from '@grevy/api/job-policy-words';
+import {
+  formatPolicy,
+  formatPolicyName,
+  hasSameScope,
+  limitsOf,
+  type PolicyScope,
+} from '@grevy/api/job-policy-words';
 import { useState } from 'preact/hooks';
 import { ActionDialog } from '../dialogs/action-dialog.js';
+import { RequestDialog } from '../dialogs/request-dialog.js';
 import { callText } from '../format/commands.js';
 import { SameAs } from '../parts/copy.js';
 import { Field } from '../parts/field.js';
 import { openDialog } from '../parts/stage.js';
 import { jsonOf } from '../server/json-text.js';
-import { post, send } from '../server/request.js';
+import { send } from '../server/request.js';
 import { fieldsOf, formOf, LABELS, type PolicyForm, problemOf } from './policy-form.js';
 import { needsToChange, POLICIES_PATH, policyCommand, scopeOf } from './policy-requests.js';
 
@@ -39,26 +46,31 @@ interface ScopeProps {
   readonly isNew: boolean;
 }
 
-export function ChangePolicy({ change, isNew, ...props }: ScopeProps & { change: keyof typeof CHANGES }) {
+interface ChangePolicyProps extends ScopeProps {
+  readonly change: keyof typeof CHANGES;
+  /** The policy to delete, which the dialog shows. The server rejects the deletion if the policy has changed since. */
+  readonly shown?: JobPolicy;
+}
+
+export function ChangePolicy({ change, isNew, shown, ...props }: ChangePolicyProps) {
   const { action, done, pathEnd, effect } = CHANGES[change];
   const [scope, setScope] = useState(scopeOf(props.scope));
-  const path = `${POLICIES_PATH}/${pathEnd}`;
-  const apply = async () => {
-    await post(path, scope);
-    return { text: `${done} ${formatPolicyName(scope)}.` };
-  };
+  const body = { ...scope, ...(shown && { expected: { ...limitsOf(shown), paused: shown.paused } }) };
   return (
-    <ActionDialog
+    <RequestDialog
       title={action}
+      subtitle={shown && formatPolicy(shown)}
       effect={effect}
       action={action}
       isDangerous={change === 'delete'}
       needs={needsToChange(scope)}
-      send={apply}
+      path={`${POLICIES_PATH}/${pathEnd}`}
+      body={body}
+      done={`${done} ${formatPolicyName(scope)}.`}
+      command={policyCommand(change, scope)}
     >
       <Scope scope={scope} isNew={isNew} onChange={setScope} />
-      <SameAs command={policyCommand(change, scope)} call={callText('POST', path, jsonOf(scope))} />
-    </ActionDialog>
+    </RequestDialog>
   );
 }
 
@@ -79,7 +91,7 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
     />
   );
   const save = async () => {
-    const policy = (await send('PUT', POLICIES_PATH, body)) as JobPolicy;
+    const policy = (await send('PUT', POLICIES_PATH, { ...body, expected: limitsOf(stored) })) as JobPolicy;
     return { text: `${formatPolicyName(policy)}: ${formatPolicy(policy) || 'no policy'}.` };
   };
   return (
@@ -109,14 +121,14 @@ export function EditPolicy({ policies, isNew, ...props }: ScopeProps & { policie
         <button
           type="button"
           class="link"
-          onClick={() => openDialog(<ChangePolicy change="delete" scope={scope} isNew={false} />)}
+          onClick={() =>
+            openDialog(<ChangePolicy change="delete" scope={scope} isNew={false} shown={stored} />)
+          }
         >
           Delete policy…
         </button>
       )}
-      {problem === undefined && (
-        <SameAs command={undefined} call={callText('PUT', POLICIES_PATH, jsonOf(body, 2))} />
-      )}
+      {problem === undefined && <SameAs call={callText('PUT', POLICIES_PATH, jsonOf(body, 2))} />}
     </ActionDialog>
   );
 }

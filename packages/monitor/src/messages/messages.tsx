@@ -5,14 +5,13 @@
 import type { ListedMessage, MessageOverview, MessageState } from '@grevy/api';
 import { quoted } from '@grevy/api/near-misses';
 import type { ComponentChildren } from 'preact';
-import { useContext, useEffect, useState } from 'preact/hooks';
+import { useContext, useState } from 'preact/hooks';
 import { entryOf, formatUnknownKind } from '@grevy/api/unknown-kind';
 import { setQuery, toInstance } from '../address.js';
 import { chooseTenant } from '../dialogs/choose-tenant.js';
 import { PublishMessage } from '../dialogs/event-dialogs.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State, type StateName } from '../parts/icon.js';
-import { LoadingOf } from '../parts/loading.js';
 import { Permitted } from '../parts/permitted.js';
 import { openDialog } from '../parts/stage.js';
 import { Time } from '../parts/time.js';
@@ -21,6 +20,8 @@ import { NEEDS } from '../sign-in/needs.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { NearMisses } from './near-misses.js';
 import { useMessages } from './use-messages.js';
+import { useTyped } from '../parts/use-typed.js';
+import { QueryStatus } from '../parts/query-status.js';
 
 /** The number of entries in each list: `FEW` at first, and `MANY` after "Show more". */
 const FEW = 50;
@@ -57,12 +58,7 @@ export function Messages({ query }: { query: URLSearchParams }) {
   return (
     <main class="messages-page">
       <MessageFilter query={query} />
-      <LoadingOf value={value} rejection={rejection} />
-      {rejection !== undefined && (
-        <p class="nothing red" role="alert">
-          {rejection.message}
-        </p>
-      )}
+      <QueryStatus value={value} rejection={rejection} />
       <CaseNames keys={value && instanceKeysIn(value)}>
         <div class="message-lists">
           <section aria-labelledby="sent">
@@ -111,20 +107,20 @@ function instanceKeysIn({ messages, subscriptions }: MessageOverview): readonly 
 }
 
 function MessageFilter({ query }: { query: URLSearchParams }) {
-  const applied = { name: query.get('name') ?? '', key: query.get('key') ?? '' };
-  const [typed, setTyped] = useState(applied);
-  useEffect(() => setTyped(applied), [applied.name, applied.key]);
+  const [name, setName] = useTyped(query.get('name') ?? '');
+  const [key, setKey] = useTyped(query.get('key') ?? '');
+  const typed = { name, key };
   const user = useContext(CurrentUser);
   const publishIn = (tenantId: string) =>
     openDialog(<PublishMessage messageName={typed.name} correlationKey={typed.key} tenantId={tenantId} />);
-  const field = (name: keyof typeof typed, label: string) => (
+  const field = (value: string, onChange: (value: string) => void, label: string) => (
     <input
       class="small"
       aria-label={label}
       placeholder={label}
       spellcheck={false}
-      value={typed[name]}
-      onInput={({ currentTarget }) => setTyped({ ...typed, [name]: currentTarget.value })}
+      value={value}
+      onInput={({ currentTarget }) => onChange(currentTarget.value)}
     />
   );
   return (
@@ -136,8 +132,8 @@ function MessageFilter({ query }: { query: URLSearchParams }) {
       }}
     >
       <h1>Messages</h1>
-      {field('name', 'Message name')}
-      {field('key', 'Correlation key')}
+      {field(name, setName, 'Message name')}
+      {field(key, setKey, 'Correlation key')}
       <select
         aria-label="State"
         value={query.get('state') ?? ''}

@@ -1,7 +1,7 @@
 /** Loads the source and target versions of a migration, and lets the user choose among them. */
 import type { ProcessDefinition, SearchPage } from '@grevy/api';
 import { countsOf } from '../process/counts.js';
-import { MAX_VERSIONS, ofOneTenant, versionsOf } from '../process/versions.js';
+import { MAX_VERSIONS, ofOneTenant, versionsOf, versionsWith } from '../process/versions.js';
 import { post } from '../server/request.js';
 
 /** A process, or one version of it. */
@@ -21,14 +21,21 @@ export interface Definitions {
   readonly targets: readonly ProcessDefinition[];
 }
 
-export async function definitionsOf(scope: ProcessScope, signal: AbortSignal): Promise<Definitions> {
+/** @param selected the filter of the selected instances, whose versions are the only sources */
+export async function definitionsOf(
+  scope: ProcessScope,
+  selected: object | undefined,
+  signal: AbortSignal,
+): Promise<Definitions> {
   const { items } = await versionsOf(scope.processDefinitionId, signal);
   const versions = ofOneTenant(items, scope.tenantId ?? null);
   const filter = { isLatestVersion: true, tenantId: versions[0]?.tenantId };
   const request = { filter, sort: [{ field: 'name' }], page: { limit: MAX_VERSIONS } };
   const [sources, latest] = await Promise.all([
     scope.processDefinitionKey === undefined
-      ? countsOf(versions, signal).then(({ runningVersions }) => runningVersions)
+      ? countsOf(versions, signal).then(({ runningVersions }) =>
+          selected === undefined ? runningVersions : versionsWith(selected, runningVersions, signal),
+        )
       : versions.filter(({ processDefinitionKey }) => processDefinitionKey === scope.processDefinitionKey),
     post<SearchPage<ProcessDefinition>>('/process-definitions/search', request, signal),
   ]);

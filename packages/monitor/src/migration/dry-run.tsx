@@ -11,15 +11,15 @@ import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import { InstanceLink } from '../parts/instance-link.js';
 import type { QueryState } from '../server/use-query.js';
-import { TokenConflicts } from './token-conflicts.js';
+import { type Acceptance, TokenConflicts } from './token-conflicts.js';
 
-interface DryRunProps {
+interface DryRunProps extends Acceptance {
   readonly dryRun: QueryState<MigrationDryRun>;
   /** The command-line arguments that select the same instances. */
   readonly selection: string;
 }
 
-export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps) {
+export function DryRun({ dryRun: { value, rejection }, selection, ...acceptance }: DryRunProps) {
   if (rejection !== undefined) {
     return (
       <p class="red" role="alert">
@@ -46,7 +46,7 @@ export function DryRun({ dryRun: { value, rejection }, selection }: DryRunProps)
           <p class="message">{reason}</p>
         </div>
       ))}
-      <TokenConflicts conflicts={tokenConflicts} />
+      <TokenConflicts conflicts={tokenConflicts} {...acceptance} />
       {value.immediateEvents.map((event) => (
         <p key={event.elementId} class="error-box finding">
           {counted(event.count, 'instance')}: {formatImmediateEvent(event)}

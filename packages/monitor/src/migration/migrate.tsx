@@ -11,11 +11,11 @@ import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { modelOf } from '../diagram/model.js';
 import { ActionDialog } from '../dialogs/action-dialog.js';
+import { useBatch } from '../dialogs/use-batch.js';
 import { callText, wordsOf } from '../format/commands.js';
 import { counted, numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
 import type { Selection } from '../instances/selection.js';
-import { startBatchOperation } from '../operations/start-batch-operation.js';
 import { SameAs } from '../parts/copy.js';
 import { useTokens } from '../process/use-tokens.js';
 import { jsonOf } from '../server/json-text.js';
@@ -45,17 +45,17 @@ interface MigrateProps {
 
 const NO_PROPOSALS: ReadonlyMap<string, Proposal> = new Map();
 const NO_CHOICES: Mapping = new Map();
-const NO_REMEDIES: readonly Choice[] = [];
 
 export function Migrate({ scope, processInstanceKey, selection, count = 0 }: MigrateProps) {
   const ownId = scope.processDefinitionId;
-  const { source, target, choice } = useVersionChoice(scope);
+  const { source, target, choice } = useVersionChoice(scope, selection);
   const tenantId = useNamedTenant(source?.tenantId);
   const [sourceKey, targetKey] = [source?.processDefinitionKey, target?.processDefinitionKey];
   const pair = source && target && `${sourceKey} ${targetKey}`;
   const { models, proposals, mapping, onMap } = useMapping(pair, sourceKey, targetKey);
   const [selectedId, setSelectedId] = useState<string>();
-  const [remedies, setRemedies] = useChosenRemedies(pair);
+  const [remedies, setRemedies] = useTicked<Choice>(pair);
+  const [acceptedIds, setAcceptedIds] = useTicked<string>(pair);
 
   const isSingle = processInstanceKey !== undefined;
   const needs = (isSingle ? NEEDS.migrateInstance : NEEDS.batchMigrate)(ownId, target?.processDefinitionId);
@@ -74,15 +74,26 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
       targetElementId,
     })),
     ...fieldsOf(remedies),
+    ...(acceptedIds.length > 0 && { acceptedConflictIds: acceptedIds }),
   };
+  const path = `/grevy/process-instances/${isSingle ? `${processInstanceKey}/` : ''}migration`;
+  const { snapshot, status, start } = useBatch(
+    path,
+    isSingle ? undefined : source && filter,
+    selection?.onStarted,
+  );
+  const isCounted = isSingle || snapshot !== undefined;
   const dryRun = useQuery(
-    models && jsonOf({ filter, ...plan }),
+    isCounted ? models && jsonOf({ filter, ...plan }) : undefined,
     (signal) =>
-      post<MigrationDryRun>('/grevy/process-instances/migration-dry-run', { filter, ...plan }, signal),
+      post<MigrationDryRun>(
+        '/grevy/process-instances/migration-dry-run',
+        { filter, snapshot, ...plan },
+        signal,
+      ),
     never,
   );
 
-  const path = `/grevy/process-instances/${isSingle ? `${processInstanceKey}/` : ''}migration`;
   const body = isSingle ? plan : { filter, ...plan };
   const {
     migratable = 0,
@@ -94,9 +105,8 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   const some = migratable > 0 && migratable < checked ? `${numberText(migratable)} of ` : '';
   const what = isIncomplete || migratable === 0 ? 'instances' : some + counted(checked, 'instance');
   const migrateOne = async () => {
-    // `recreateJobElementIds` is sent even if it is empty. Without this field, the server treats the request as coming from an
-    // older client, and may leave out its findings about the migration.
-    const result = await post<MigrationResult | ''>(path, { recreateJobElementIds: [], ...body });
+    const fingerprint = dryRun.value?.fingerprints[0]?.fingerprint;
+    const result = await post<MigrationResult | ''>(path, { ...body, fingerprint });
     const found =
       result === ''
         ? []
@@ -121,7 +131,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
       isReady={migratable > 0}
       send={async () => ({
         text: `Migrating ${what}`,
-        held: isSingle ? migrateOne : () => startBatchOperation(path, body),
+        held: isSingle ? migrateOne : () => start(body),
       })}
     >
       {choice}
@@ -136,7 +146,16 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
             <MappingTable {...editor} proposals={proposals} />
             <section aria-label="Dry run" class="dry-run">
               <h3>Dry run</h3>
-              <DryRun dryRun={dryRun} selection={words} />
+              {isCounted ? (
+                <DryRun
+                  dryRun={dryRun}
+                  selection={words}
+                  acceptedIds={acceptedIds}
+                  onAccept={setAcceptedIds}
+                />
+              ) : (
+                <p>{status}</p>
+              )}
               {!isIncomplete && checked < count && (
                 <p class="soft">
                   Skips {numberText(count - checked)} of the {numberText(count)} selected. Only running
@@ -153,7 +172,7 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
                 onChange={setRemedies}
               />
               <SameAs
-                command={`grevy migrate ${words} ${optionsOf(source, target, instructions, remedies)}`}
+                command={`grevy migrate ${words} ${optionsOf(source, target, instructions, remedies, acceptedIds)}`}
                 call={callText('POST', path, jsonOf(body, 2))}
               />
             </section>
@@ -164,12 +183,12 @@ export function Migrate({ scope, processInstanceKey, selection, count = 0 }: Mig
   );
 }
 
-/** Holds the optional migration remedies, such as recreating a job, that the user has ticked for this pair of versions. */
-function useChosenRemedies(pair: string | undefined) {
-  const [chosen, setChosen] = useState({ pair, remedies: NO_REMEDIES });
+/** Holds the remedies or the conflicts that the user has ticked for this pair of versions. */
+function useTicked<Item>(pair: string | undefined) {
+  const [ticked, setTicked] = useState({ pair, items: [] as readonly Item[] });
   return [
-    chosen.pair === pair ? chosen.remedies : NO_REMEDIES,
-    (remedies: readonly Choice[]) => setChosen({ pair, remedies }),
+    ticked.pair === pair ? ticked.items : [],
+    (items: readonly Item[]) => setTicked({ pair, items }),
   ] as const;
 }
 
@@ -187,23 +206,28 @@ interface VersionChoice {
 
 /**
  * Manages the choice of source and target version. The defaults are the oldest version that has instances, and the newest
- * version.
+ * version. A downgrade is never proposed.
  */
-function useVersionChoice(scope: ProcessScope): VersionChoice {
+function useVersionChoice(scope: ProcessScope, selection: Selection | undefined): VersionChoice {
   const ownId = scope.processDefinitionId;
-  const { value, rejection } = useQuery(ownId, (signal) => definitionsOf(scope, signal), never);
+  const { value, rejection } = useQuery(
+    ownId,
+    (signal) => definitionsOf(scope, selection?.filter, signal),
+    never,
+  );
   const [sourceKey, setSourceKey] = useState<string>();
   const [targetKey, setTargetKey] = useState<string>();
   const sources = value?.sources ?? [];
   const source = sources.find((each) => each.processDefinitionKey === sourceKey) ?? sources.at(-1);
   const targets = value?.targets.filter((each) => each !== source) ?? [];
+  const own = targets.filter((each) => each.processDefinitionId === ownId);
+  const isOlder = (each: ProcessDefinition) => own.includes(each) && each.version < (source?.version ?? 0);
   const target =
-    targets.find((each) => each.processDefinitionKey === targetKey) ??
-    targets.find((each) => each.processDefinitionId === ownId);
+    targets.find((each) => each.processDefinitionKey === targetKey) ?? own.find((each) => !isOlder(each));
   const choice = (
     <div class="versions">
       {rejection !== undefined && <p class="red">{formatRejection(rejection)}</p>}
-      {value !== undefined && source === undefined && <p>This process has no active instances.</p>}
+      {value !== undefined && source === undefined && <p>There are no running instances to migrate.</p>}
       {source !== undefined && (
         <>
           <DefinitionChoice
@@ -220,9 +244,14 @@ function useVersionChoice(scope: ProcessScope): VersionChoice {
             ownId={ownId}
             onChange={setTargetKey}
           />
+          {target !== undefined && isOlder(target) && (
+            <p class="red" role="status">
+              This is a downgrade: version {target.version} is older than version {source.version}.
+            </p>
+          )}
           <p class="soft">
             {target === undefined
-              ? 'This process has no other version. Deploy one, or choose another process.'
+              ? 'This process has no newer version. Deploy one, or choose another target.'
               : 'To change the mapping, click an element and then its counterpart, or use the table.'}
           </p>
         </>
@@ -281,6 +310,7 @@ function optionsOf(
   target: ProcessDefinition,
   instructions: readonly (readonly [string, string])[],
   remedies: readonly Choice[],
+  acceptedIds: readonly string[],
 ): string {
   const process =
     target.processDefinitionId === source.processDefinitionId ? '' : `${target.processDefinitionId}:`;
@@ -288,6 +318,7 @@ function optionsOf(
     ...['--to', `${process}${target.version}`],
     ...instructions.flatMap(([sourceId, targetId]) => ['--map', `${sourceId}=${targetId}`]),
     ...remedies.flatMap(({ remedy, elementId }) => [REMEDY_OPTIONS[remedy].flag, elementId]),
+    ...acceptedIds.flatMap((id) => ['--accept', id]),
   ];
   return options.map(shellWord).join(' ');
 }

@@ -3,13 +3,12 @@ import type { AuditGroup, AuditGroups, AuditLog, ProcessDefinition, SearchPage }
 import { useState } from 'preact/hooks';
 import { toInstance, toInstances, toProcess } from '../address.js';
 import { counted, numberText } from '../format/numbers.js';
-import { formatRejection } from '../format/rejections.js';
 import { STATE_WORDS } from '../format/states.js';
 import { CaseName, CaseNames } from '../parts/case-names.js';
 import { State } from '../parts/icon.js';
 import { Key } from '../parts/key.js';
 import { ListTable } from '../parts/list-table.js';
-import { LoadingOf } from '../parts/loading.js';
+import { QueryStatus } from '../parts/query-status.js';
 import { Time } from '../parts/time.js';
 import { UserName } from '../people/names.js';
 import { get, post } from '../server/request.js';
@@ -68,8 +67,7 @@ export function AuditLogSection() {
           )}
         </p>
       )}
-      <LoadingOf value={value} rejection={rejection} />
-      {rejection !== undefined && <p class="nothing red">{formatRejection(rejection)}</p>}
+      <QueryStatus value={value} rejection={rejection} />
       {value?.hasMore === false && lines.length === 0 && (
         <p class="nothing">{filter.size > 0 ? 'No entries match the filter.' : 'No entries yet.'}</p>
       )}

@@ -8,12 +8,12 @@ import { Checkbox } from '../parts/checkbox.js';
 import { InstanceLink } from '../parts/instance-link.js';
 import { Key } from '../parts/key.js';
 import { ListTable } from '../parts/list-table.js';
-import { LoadingOf } from '../parts/loading.js';
 import { Time } from '../parts/time.js';
 import { post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 import { formatFailure } from './format-operation.js';
 import { Progress } from './progress.js';
+import { QueryStatus } from '../parts/query-status.js';
 
 const ITEMS_PER_PAGE = 100;
 
@@ -36,8 +36,7 @@ export function OperationPage({ operationKey }: { operationKey: string }) {
   const operation = value?.items[0];
   return (
     <main class="operations" tabIndex={0}>
-      <LoadingOf value={value} rejection={rejection} />
-      {rejection !== undefined && <p class="nothing">{rejection.message}</p>}
+      <QueryStatus value={value} rejection={rejection} />
       {value?.items.length === 0 && (
         <p class="nothing">This batch operation does not exist, or it was deleted.</p>
       )}

@@ -1,7 +1,6 @@
 /** Shows the progress of a batch operation, its controls while it runs, and its failures grouped by reason. */
 import type { BatchOperation, BatchOperationItem, SearchPage } from '@grevy/api';
 import { labelOf } from '@grevy/api/unknown-kind';
-import { groupBy } from '@grevy/protocol/group-by';
 import { toOperation } from '../address.js';
 import { numberText } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
@@ -121,7 +120,7 @@ function Figure({ name, value, isBad = false }: { name: string; value: string; i
 function Failures({ operationKey }: { operationKey: string }) {
   const items =
     useQuery(operationKey, (signal) => failedItems(operationKey, signal), anyChange).value?.items ?? [];
-  const groups = groupBy(items, ({ errorMessage }) =>
+  const groups = Map.groupBy(items, ({ errorMessage }) =>
     formatFailure(errorMessage ?? 'Unknown reason').replace(/\d{16,}/g, '…'),
   );
   return (

@@ -11,19 +11,11 @@ export function Copy({ text }: { text: string }) {
   );
 }
 
-export interface SameAction {
-  readonly command: string;
-  readonly call: string;
-}
-
 /**
  * A collapsed section that shows the CLI command and the API request that are equivalent to a dialog's action.
  * @param command the CLI command, or undefined if only the API offers the action
  */
-export function SameAs({
-  command,
-  call,
-}: Pick<SameAction, 'call'> & { readonly command: string | undefined }) {
+export function SameAs({ command, call }: { command?: string | undefined; call: string }) {
   return (
     <Folded summary={command === undefined ? 'Show API request' : 'Show CLI command and API request'}>
       {command !== undefined && <Copy text={command} />}

@@ -4,23 +4,32 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
-  readonly kind?: 'text' | 'lines' | 'current-password' | 'new-password' | 'datetime-local' | 'number';
+  readonly kind?: keyof typeof ATTRIBUTES | 'lines';
   readonly hint?: string | undefined;
+  readonly validationError?: string | undefined;
 }
 
 const ATTRIBUTES = {
-  text: { autocapitalize: 'none' },
+  text: { autocapitalize: 'none', spellcheck: false },
   'current-password': { type: 'password', autocomplete: 'current-password' },
   // Keeps the browser from filling in the password of whoever is signed in.
   'new-password': { type: 'password', autocomplete: 'new-password' },
+  date: { type: 'date' },
   'datetime-local': { type: 'datetime-local' },
   // A text input is used, because an input of the type `number` silently drops invalid keystrokes.
   number: { inputmode: 'numeric' },
 } as const;
 
-export function Field({ label, value, onChange, kind = 'text', hint }: FieldProps) {
+export function Field({
+  label,
+  value,
+  onChange,
+  kind = 'text',
+  validationError,
+  hint = validationError,
+}: FieldProps) {
   return (
-    <label class="field">
+    <label class={validationError === undefined ? 'field' : 'field wrong'}>
       <span>{label}</span>
       {kind === 'lines' ? (
         <textarea rows={3} value={value} onInput={({ currentTarget }) => onChange(currentTarget.value)} />

@@ -5,26 +5,22 @@ import { fullTime } from '../format/times.js';
 import { Loading } from '../parts/loading.js';
 import { Select } from '../parts/select.js';
 import { VersionChoice } from '../process/version-choice.js';
-import { ofOneTenant, versionsOf } from '../process/versions.js';
+import { ofOneTenant, useVersions } from '../process/versions.js';
 import { get } from '../server/request.js';
-import { type Concerns, ofDefinition, useNewDefinitions, useQuery } from '../server/use-query.js';
+import { type Concerns, ofDefinition, useQuery } from '../server/use-query.js';
 import { CSV_COLUMNS, csvCellsOf, FIGURES, FigureTable } from './figures.js';
 import { OverTime } from './over-time.js';
 import { Paths } from './paths.js';
 import { intervalsOf, type Period, periodOf, PERIODS, rangeOf } from './periods.js';
 import { Section } from './section.js';
 import { SlowInstances } from './slow-instances.js';
+import { QueryStatus } from '../parts/query-status.js';
 
 const [, DEFAULT_PERIOD] = PERIODS;
 
 export function Performance({ query }: { query: URLSearchParams }) {
   const processDefinitionId = query.get('process') ?? '';
-  const newDefinitions = useNewDefinitions();
-  const ofAllTenants = useQuery(
-    processDefinitionId,
-    async (signal) => newDefinitions.list(await versionsOf(processDefinitionId, signal)),
-    newDefinitions.concerns,
-  ).value?.items;
+  const ofAllTenants = useVersions(processDefinitionId);
   if (ofAllTenants === undefined)
     return (
       <main class="performance">
@@ -90,8 +86,7 @@ function Report({ definition, allVersions, period, concerns }: ReportProps) {
     (signal) => reportOf(processDefinitionKey, allVersions, period, signal),
     concerns,
   );
-  if (value === undefined)
-    return rejection === undefined ? <Loading /> : <p class="nothing">{rejection.message}</p>;
+  if (value === undefined) return <QueryStatus value={value} rejection={rejection} />;
   const { ranges, range, performance, common, slowest } = value;
   const listOf = (version: number | undefined) => (filter: string) =>
     toProcess(processDefinitionId, filter, version, tenantId);

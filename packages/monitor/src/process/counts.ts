@@ -2,13 +2,13 @@
 import type { ElementStatistics, ProcessDefinition, SearchPage, VersionStatistics } from '@grevy/api';
 import { post } from '../server/request.js';
 import type { Numbers } from './picture.js';
-import { MAX_VERSIONS } from './versions.js';
+import { MAX_VERSIONS, versionsWith } from './versions.js';
 
 /** The most versions whose element statistics are summed. Each version costs one request. */
 export const MAX_SUMMED_VERSIONS = 20;
 
 export interface Counts extends Pick<Numbers, 'elements' | 'running' | 'withIncident'> {
-  /** The versions with running instances, the newest first. */
+  /** The versions with active or suspended instances, the newest first. */
   readonly runningVersions: readonly ProcessDefinition[];
 }
 
@@ -33,7 +33,10 @@ export async function countsOf(versions: readonly ProcessDefinition[], signal: A
   const runningIn = (version: ProcessDefinition) =>
     withIncidentIn(version) +
     (byKey.get(version.processDefinitionKey)?.activeInstancesWithoutIncidentCount ?? 0);
-  const runningVersions = versions.filter((version) => runningIn(version) > 0);
+  // The statistics leave suspended instances out.
+  const inactive = versions.filter((version) => runningIn(version) === 0);
+  const suspended = await versionsWith({ state: 'SUSPENDED' }, inactive, signal);
+  const runningVersions = versions.filter((version) => runningIn(version) > 0 || suspended.includes(version));
   const summed =
     runningVersions.length === 0 ? versions.slice(0, 1) : runningVersions.slice(0, MAX_SUMMED_VERSIONS);
   const pages = await Promise.all(

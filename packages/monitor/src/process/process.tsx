@@ -23,7 +23,7 @@ import { openDialog } from '../parts/stage.js';
 import { periodOf } from '../performance/periods.js';
 import { get } from '../server/request.js';
 import { useJobTypes } from '../server/use-job-types.js';
-import { type Concerns, never, ofDefinition, useQuery, useNewDefinitions } from '../server/use-query.js';
+import { type Concerns, never, ofDefinition, useQuery } from '../server/use-query.js';
 import { numberText } from '../format/numbers.js';
 import { useProblems } from '../server/use-problems.js';
 import { useDeniedText } from '../sign-in/denial.js';
@@ -35,7 +35,7 @@ import { Legend } from './legend.js';
 import { pictureOf, type Numbers, type View } from './picture.js';
 import { StartTimers } from './start-timers.js';
 import { VersionChoice } from './version-choice.js';
-import { ofOneTenant, versionsOf } from './versions.js';
+import { ofOneTenant, useVersions } from './versions.js';
 import { WithoutDefinition } from './without-definition.js';
 import { VersionsNote } from './versions-note.js';
 import { WriteButton } from '../parts/write-button.js';
@@ -48,12 +48,7 @@ interface ProcessProps {
 }
 
 export function Process({ processDefinitionId, query }: ProcessProps) {
-  const newDefinitions = useNewDefinitions();
-  const ofAllTenants = useQuery(
-    processDefinitionId,
-    async (signal) => newDefinitions.list(await versionsOf(processDefinitionId, signal)),
-    newDefinitions.concerns,
-  ).value?.items;
+  const ofAllTenants = useVersions(processDefinitionId);
   const versions = ofAllTenants && ofOneTenant(ofAllTenants, query.get('tenant'));
   const namedTenant = useNamedTenant(versions?.[0]?.tenantId);
   const text = filterTextOf(query);
@@ -188,7 +183,7 @@ export function Process({ processDefinitionId, query }: ProcessProps) {
               />
             </span>
           )}
-          {(counts?.running ?? 0) > 0 && (versions?.length ?? 0) > 1 && (
+          {(counts?.runningVersions.length ?? 0) > 0 && (versions?.length ?? 0) > 1 && (
             <WriteButton
               needs={NEEDS.batchMigrate(processDefinitionId)}
               onClick={() => openDialog(<Migrate scope={within} />)}

@@ -23,7 +23,7 @@ export function VersionsNote({ drawn, model, counts, view }: VersionsNoteProps) 
     .reduce((sum, { active, incidents }) => sum + active + incidents, 0);
   const versions =
     counts.runningVersions.length > MAX_SUMMED_VERSIONS
-      ? `the ${MAX_SUMMED_VERSIONS} latest versions with active instances`
+      ? `the ${MAX_SUMMED_VERSIONS} latest versions with running instances`
       : 'all versions';
   const notes: Readonly<Record<View, string>> = {
     tokens: `Diagram of version ${drawn.version} with the tokens of ${versions}.`,

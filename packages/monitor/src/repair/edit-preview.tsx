@@ -114,7 +114,9 @@ export function EditPreview({
         </button>
       )}
       {onRefreshCopies !== undefined &&
-        (refreshesCopies || result?.kept.some(({ isRefreshable }) => isRefreshable) === true) && (
+        (!refreshesCopies ||
+          result === undefined ||
+          result.changes.some(({ kind }) => kind === 'REFRESHED')) && (
           <Choice isOn={refreshesCopies} onChange={onRefreshCopies}>
             Also refresh the copies of running steps and called processes
           </Choice>

@@ -1,13 +1,13 @@
 /**
  * The dialogs "Edit variables" and "Add a variable". They change values by path in the scopes of an instance, and retry nothing.
  */
-import type { SearchPage, Variable } from '@grevy/api';
+import type { Variable } from '@grevy/api';
+import { isOverridable } from '@grevy/protocol/correction-words';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { useMemo, useState } from 'preact/hooks';
 import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText } from '../format/commands.js';
 import { formatRejection } from '../format/rejections.js';
-import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
@@ -24,6 +24,7 @@ import {
   reasonOf,
 } from './edit-preview.js';
 import { editCommandOf } from './fix-requests.js';
+import { loadVariables } from './load-variables.js';
 import { NewVariableRows, useNewVariables } from './new-variable.js';
 import { usePreview } from './use-preview.js';
 import { type Field, fieldsOf, formatEdits } from './value-edits.js';
@@ -52,7 +53,7 @@ export function EditVariables({
     never,
   );
   const [wholes, setWholes] = useState<readonly string[]>([]);
-  const [refreshCopies, setRefreshCopies] = useState(false);
+  const [refreshCopies, setRefreshCopies] = useState(true);
   const [forced, setForced] = useState<string>();
   const [fields, owners] = useMemo(() => {
     const pairs = (loaded.value ?? []).flatMap((variable) =>
@@ -60,9 +61,9 @@ export function EditVariables({
     );
     return [pairs.map(([field]) => field), new Map(pairs)];
   }, [loaded.value, wholes]);
-  const entries = useEntries(fields);
   const added = useNewVariables(processInstanceKey, fields, isAdding);
-  const edits = [...entries.edits, ...added.edits];
+  const entries = useEntries(fields, loaded.value, added.edits);
+  const edits = entries.request;
   const isComplete = loaded.value !== undefined && entries.isValid && added.isValid && edits.length > 0;
   // The request is sent to the innermost scope that was edited. One request to a scope can also change the scopes around it.
   const edited = [...scopes.keys()].filter((key) => edits.some(({ scopeKey }) => scopeKey === key));
@@ -70,8 +71,9 @@ export function EditVariables({
   // "Force" applies only to the exact edits whose rejection the user has read. Any further edit clears it.
   const content = jsonOf([edits, refreshCopies]);
   const force = forced === content;
-  const body = { edits, ...(refreshCopies && { refreshCopies }), ...(force && { force }) };
+  const body = { edits, refreshCopies, ...(force && { force }) };
   const preview = usePreview<DryRun>(path, isComplete ? body : undefined);
+  const rejection = preview.isCurrent ? reasonOf(preview.outcome) : undefined;
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;
     if (await isRejectedInPreview(post(path, body), preview)) return undefined;
@@ -114,7 +116,7 @@ export function EditVariables({
       effect={`${formatEdits(entries.edits, added.edits) || 'No changes yet'}.`}
       action="Save"
       needs={NEEDS.repairInstance(processId)}
-      isReady={isComplete && !(preview.isCurrent && reasonOf(preview.outcome) !== undefined)}
+      isReady={isComplete && rejection === undefined}
       send={submit}
     >
       {loaded.rejection !== undefined ? (
@@ -127,7 +129,7 @@ export function EditVariables({
       <NewVariableRows variables={added} scopes={scopes} />
       {isComplete && (
         <SameAs
-          command={editCommandOf(edits, refreshCopies, force)}
+          command={editCommandOf(edits, processInstanceKey, refreshCopies, force)}
           call={callText('POST', path, jsonOf(body))}
         />
       )}
@@ -142,7 +144,7 @@ export function EditVariables({
           loaded.reload();
         }}
       >
-        {(force || (preview.isCurrent && reasonOf(preview.outcome)?.kind === 'KEPT_LOOP_ITEM')) && (
+        {(force || (rejection !== undefined && isOverridable(rejection))) && (
           <Choice isOn={force} onChange={(isOn) => setForced(isOn ? content : undefined)}>
             Force the correction as it is
           </Choice>
@@ -162,14 +164,6 @@ async function variablesIn(
   scopeKeys: readonly string[],
   signal: AbortSignal,
 ): Promise<readonly Variable[]> {
-  const { items } = await post<SearchPage<Variable>>(
-    '/variables/search?truncateValues=false',
-    {
-      filter: { processInstanceKey, scopeKey: { $in: scopeKeys } },
-      sort: [{ field: 'name', order: 'ASC' }],
-      page: { limit: MAX_EDITED_VARIABLES },
-    },
-    signal,
-  );
+  const items = await loadVariables({ processInstanceKey, scopeKey: { $in: scopeKeys } }, signal);
   return items.toSorted((one, other) => scopeKeys.indexOf(one.scopeKey) - scopeKeys.indexOf(other.scopeKey));
 }

@@ -4,6 +4,7 @@
  */
 import type { WaitingReason } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
+import { parseVariablePath } from '@grevy/protocol/variable-path';
 import { commandLine } from '../format/commands.js';
 import type { JsonText } from '../server/json-text.js';
 import type { Edit } from './value-edits.js';
@@ -27,13 +28,13 @@ export interface Step {
 }
 
 export function correctionOf(repair: Pick<Repair, 'incidents'> & Partial<Repair>): Step {
-  const { incidents, edits = [], refresh = [], refreshCopies, force } = repair;
+  const { incidents, edits = [], refresh = [], refreshCopies = true, force } = repair;
   const [{ incidentKey }, ...others] = incidents;
   const body = {
     ...(edits.length > 0 && { edits }),
     ...(others.length > 0 && { otherIncidentKeys: others.map((other) => other.incidentKey) }),
     ...(refresh.length > 0 && { refresh }),
-    ...(refreshCopies === true && { refreshCopies }),
+    ...(edits.length > 0 && { refreshCopies }),
     ...(force === true && { force }),
   };
   return { method: 'POST', path: `/grevy/incidents/${incidentKey}/correction`, body };
@@ -71,31 +72,44 @@ export function retryCommandOf(
   );
 }
 
-/** Returns the `grevy set-variables` command for the edits, or undefined unless they are all in one scope. */
+/** Returns the `grevy set-variables` command for the edits, or undefined if no single command has the same effect. */
 export function editCommandOf(
   edits: readonly Edit[],
+  processInstanceKey: string,
   refreshCopies: boolean,
   force = false,
 ): string | undefined {
   const [scopeKey, other] = new Set(edits.map((edit) => edit.scopeKey));
   if (scopeKey === undefined || other !== undefined) return undefined;
+  // Only `--local` creates or removes a variable in an element's own scope, but with it the edit of a loop item would miss its row.
+  const local = edits.filter(
+    ({ path, unset, expected }) =>
+      scopeKey !== processInstanceKey && (unset === true || expected === undefined) && isVariable(path),
+  );
+  if (local.length > 0 && local.length < edits.length) return undefined;
   return commandLine(
     'set-variables',
     scopeKey,
-    '--local',
+    ...(local.length > 0 ? ['--local'] : []),
     ...editFlagsOf(edits, refreshCopies),
     ...(force ? ['--force'] : []),
   );
+}
+
+function isVariable(path: string): boolean {
+  const parsed = parseVariablePath(path);
+  return parsed.ok && parsed.path.length === 1;
 }
 
 function editFlagsOf(edits: readonly Edit[], refreshCopies: boolean): readonly string[] {
   const assignment = (path: string, { text }: JsonText) =>
     `${path}${text.startsWith('"') ? '=' : ':='}${text}`;
   return [
-    ...edits.flatMap(({ path, value, expected }) => [
-      ...(value === undefined ? ['--unset', path] : ['--set', assignment(path, value)]),
+    ...edits.flatMap(({ path, value, unset, expected }) => [
+      ...(unset === true ? ['--unset', path] : []),
+      ...(value === undefined ? [] : ['--set', assignment(path, value)]),
       ...(expected === undefined ? [] : ['--expect', assignment(path, expected)]),
     ]),
-    ...(refreshCopies ? ['--refresh-copies'] : []),
+    ...(refreshCopies || edits.length === 0 ? [] : ['--no-refresh-copies']),
   ];
 }

@@ -2,14 +2,7 @@
  * The "Fix and retry" dialog. The user edits the variables that a failed element reads, previews the result, and then retries the
  * element.
  */
-import type {
-  CallingInstance,
-  CorrectionPreview,
-  Incident,
-  SearchPage,
-  Variable,
-  WaitState,
-} from '@grevy/api';
+import type { CallingInstance, CorrectionPreview, Incident, SearchPage, WaitState } from '@grevy/api';
 import { incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
 import { isOverridable } from '@grevy/protocol/correction-words';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
@@ -19,14 +12,13 @@ import { ActionDialog } from '../dialogs/action-dialog.js';
 import { callText } from '../format/commands.js';
 import { counted } from '../format/numbers.js';
 import { formatRejection } from '../format/rejections.js';
-import { MAX_EDITED_VARIABLES } from '../limits.js';
 import { SameAs } from '../parts/copy.js';
 import { ErrorMessage } from '../parts/error-message.js';
 import { Folded } from '../parts/folded.js';
 import { Icon } from '../parts/icon.js';
 import { Loading } from '../parts/loading.js';
 import { jsonOf } from '../server/json-text.js';
-import { get, post, send } from '../server/request.js';
+import { get, post, Rejection, send } from '../server/request.js';
 import { never, useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import {
@@ -46,8 +38,10 @@ import {
   type Step,
   stepsOf,
 } from './fix-requests.js';
+import { loadVariables } from './load-variables.js';
 import { fieldNamedBy } from './named-field.js';
 import { NewVariableRows, useNewVariables } from './new-variable.js';
+import { listVariableOf } from './row-checks.js';
 import { usePreview } from './use-preview.js';
 import { type Field, formatEdits, idOf } from './value-edits.js';
 import { useEntries, ValueFields } from './value-fields.js';
@@ -71,25 +65,26 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const [hasOthers, setHasOthers] = useState(false);
   const [retries, setRetries] = useState(1);
   const [refresh, setRefresh] = useState<readonly string[]>([]);
-  const [refreshCopies, setRefreshCopies] = useState(false);
+  const [refreshCopies, setRefreshCopies] = useState(true);
   const [forced, setForced] = useState<string>();
   const incidents: Repair['incidents'] = [reason, ...(hasOthers ? others : [])];
-  const loaded = useFields(incidents);
+  const instanceKeys = [processInstanceKey, ...callers.map((caller) => caller.processInstanceKey)];
+  const loaded = useFields(incidents, instanceKeys);
   const { fields = [], copies = [] } = loaded.value ?? {};
-  const entries = useEntries([...fields, ...copies]);
   const existing = [...fields, ...copies].filter(({ value }) => value !== null);
   const names = useVariableNames(processInstanceKey, [...scopes.keys()]);
   const added = useNewVariables(processInstanceKey, [...existing, ...names], false);
+  const entries = useEntries([...fields, ...copies], loaded.value?.variables, added.edits);
   const isValid = entries.isValid && added.isValid;
-  const edits = [...entries.edits, ...added.edits];
+  const edits = entries.request;
   // The "Force" option applies only to the exact edits that the server has rejected, and is cleared when the user changes them.
   // This text identifies the current edits for that comparison.
-  const content = jsonOf([edits, refresh, hasOthers]);
+  const content = jsonOf([edits, refresh, refreshCopies, hasOthers]);
   const repair = {
     incidents,
     edits,
     refresh,
-    refreshCopies: refreshCopies && edits.length > 0,
+    refreshCopies,
     force: forced === content,
     retries,
   };
@@ -114,6 +109,12 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
   const sent = useRef(new Set<string>()).current;
   const submit = async () => {
     if (await hasUnseenWarning(preview)) return undefined;
+    // A correction is rejected if somebody has resolved an incident meanwhile. Without one, the dry run has to find that out, because
+    // the first request would overwrite the retries that they have given the job.
+    if (sent.size === 0 && steps[0]?.method === 'PATCH') {
+      const { error } = await preview.reload();
+      if (error instanceof Rejection && error.status === 404) throw error;
+    }
     for (const step of steps) {
       if (sent.has(textOf(step))) continue;
       const request = send(step.method, step.path, step.body);
@@ -158,7 +159,8 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
       {copies.length > 0 && (
         <Folded summary="The step’s own copies">
           <p class="warning">
-            Editing a copy does not correct the case. Later steps still get the old value.
+            Editing a copy does not correct the case, except for the row of a loop item. Later steps still get
+            the old value.
           </p>
           <ValueFields fields={copies} entries={entries} />
         </Folded>
@@ -202,15 +204,25 @@ export function Fix({ processInstanceKey, processId, scopes, place, others, mode
 }
 
 /** Loads the values that the failed elements read. The server lists them in response to a dry run without edits. */
-function useFields(incidents: Repair['incidents']) {
+function useFields(incidents: Repair['incidents'], instanceKeys: readonly string[]) {
   const { path, body } = correctionOf({ incidents });
   const query = useQuery(
     jsonOf(body),
     async (signal) => {
-      const { steps, hasMoreSteps } = await post<CorrectionPreview>(`${path}/dry-run`, body, signal);
+      const dryRun = () => post<CorrectionPreview>(`${path}/dry-run`, body, signal);
+      const first = await dryRun();
+      // A step may read only a part of a row, so the variables with the whole rows are loaded too.
+      const parts = first.steps.flatMap((step) => [...step.fields, ...step.copies]);
+      const name = { $in: [...new Set(parts.flatMap((part) => listVariableOf(part.path) ?? []))] };
+      const scopeKey = { $in: [...new Set(parts.map((part) => part.scopeKey))] };
+      const filter = { processInstanceKey: { $in: instanceKeys }, scopeKey, name };
+      const variables = name.$in.length === 0 ? [] : await loadVariables(filter, signal);
+      // The fields are read after their rows. If a row moves in between, the server then rejects its edit.
+      const { steps, hasMoreSteps } = variables.length === 0 ? first : await dryRun();
       const fields = distinct(steps.flatMap((step) => step.fields));
       const copies = distinct([...fields, ...steps.flatMap((step) => step.copies)]).slice(fields.length);
-      return { fields, copies, isIncomplete: hasMoreSteps || steps.some((step) => step.isIncomplete) };
+      const isIncomplete = hasMoreSteps || steps.some((step) => step.isIncomplete);
+      return { fields, copies, variables, isIncomplete };
     },
     never,
   );
@@ -233,17 +245,8 @@ async function hasFailedAgain({ incidentKey, errorType }: IncidentReason): Promi
 /** Loads the names of all variables in the scopes, so that a new variable cannot overwrite one that the dialog does not show. */
 function useVariableNames(processInstanceKey: string, scopeKeys: readonly string[]) {
   const filter = { processInstanceKey, scopeKey: { $in: scopeKeys } };
-  const { value } = useQuery(
-    processInstanceKey,
-    (signal) =>
-      post<SearchPage<Variable>>(
-        '/variables/search',
-        { filter, page: { limit: MAX_EDITED_VARIABLES } },
-        signal,
-      ),
-    never,
-  );
-  return (value?.items ?? []).map(({ name, scopeKey }) => ({ path: formatVariablePath([name]), scopeKey }));
+  const { value = [] } = useQuery(processInstanceKey, (signal) => loadVariables(filter, signal, true), never);
+  return value.map(({ name, scopeKey }) => ({ path: formatVariablePath([name]), scopeKey }));
 }
 
 function distinct(fields: readonly Field[]): readonly Field[] {

@@ -1,8 +1,8 @@
 /** The inputs with which the user adds a new variable, or a new property of a variable, in an editing dialog. */
 import { parseVariablePath } from '@grevy/protocol/variable-path';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { TextField } from '../dialogs/variables-field.js';
 import { compactJson, validationErrorOfNewValue } from '../format/json.js';
+import { Field as TextField } from '../parts/field.js';
 import { SelectField } from '../parts/select.js';
 import { JsonText } from '../server/json-text.js';
 import { type Edit, type Field, idOf } from './value-edits.js';
@@ -108,13 +108,13 @@ function NewVariableFields({ variable, nameError, scopes, onChange }: NewVariabl
     <fieldset class="new-variable" ref={fields}>
       <legend>New variable</legend>
       <TextField
-        name="Name"
+        label="Name"
         value={variable.path}
         validationError={nameError}
         onChange={(path) => onChange({ ...variable, path })}
       />
       <TextField
-        name="Value"
+        label="Value"
         value={variable.value}
         validationError={variable.value === '' ? undefined : validationErrorOfNewValue(variable.value)}
         onChange={(value) => onChange({ ...variable, value })}

@@ -31,7 +31,7 @@ export interface Entry {
 export interface Edit {
   readonly path: string;
   readonly scopeKey: string;
-  /** The new value. It is absent if the edit removes the value at the path. */
+  /** The new value. It is absent if the edit removes the value at the path, or only compares it. */
   readonly value?: JsonText;
   readonly unset?: true;
   readonly expected?: JsonText;
@@ -93,7 +93,7 @@ export function editOf(entry: Entry): Edit | undefined {
   return json === old ? undefined : { path, scopeKey, value: new JsonText(json), ...expected };
 }
 
-interface StoredVariable {
+export interface StoredVariable {
   readonly name: string;
   readonly scopeKey: string;
   readonly value: string;

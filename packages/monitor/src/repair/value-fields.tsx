@@ -1,10 +1,11 @@
 /** The inputs for editing variable values. Each value has its own input and a selector for its type. */
 import { type ComponentChildren, Fragment } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useId, useMemo, useRef, useState } from 'preact/hooks';
 import { isMultiline } from '../dialogs/json-input.js';
 import { HIDDEN } from '../format/json.js';
 import { counted } from '../format/numbers.js';
 import { MAX_SHOWN_FIELDS } from '../limits.js';
+import { rowChecksOf } from './row-checks.js';
 import {
   type Edit,
   editOf,
@@ -13,6 +14,7 @@ import {
   idOf,
   initialEntryOf,
   INPUT_TYPES,
+  type StoredVariable,
   validationErrorOfEntry,
 } from './value-edits.js';
 
@@ -21,18 +23,38 @@ const MANY = 12;
 
 export interface Entries {
   readonly edits: readonly Edit[];
+  /** The edits to send: those of the entries, the added ones, and the checks of their rows. */
+  readonly request: readonly Edit[];
   readonly isValid: boolean;
   of(field: Field): Entry;
   set(entry: Entry): void;
   clear(): void;
 }
 
-/** Manages the user's entries for these fields. An entry is ignored once its field is no longer among `fields`. */
-export function useEntries(fields: readonly Field[]): Entries {
+/**
+ * Manages the user's entries for these fields. An entry is ignored once its field is no longer among `fields`.
+ * @param variables the variables that contain the fields, or at least those with lists
+ * @param added the edits that add variables or fields
+ */
+export function useEntries(
+  fields: readonly Field[],
+  variables: readonly StoredVariable[] | undefined,
+  added: readonly Edit[],
+): Entries {
   const [entries, setEntries] = useState<ReadonlyMap<string, Entry>>(new Map());
   const typed = entries.size === 0 ? [] : fields.flatMap((field) => entries.get(idOf(field)) ?? []);
+  const edits = typed.flatMap((entry) => editOf(entry) ?? []);
+  const all = [...edits, ...added];
+  // An entry outlasts a reload of the variables, so its row must also be as it was when the user began to type.
+  const first = useRef(variables);
+  if (entries.size === 0) first.current = variables;
+  const checks = useMemo(
+    () => rowChecksOf(all, [...new Set([first.current ?? [], variables ?? []].flat())]),
+    [all.map(idOf).join(), first.current, variables],
+  );
   return {
-    edits: typed.flatMap((entry) => editOf(entry) ?? []),
+    edits,
+    request: [...all, ...checks],
     isValid: typed.every((entry) => validationErrorOfEntry(entry) === undefined),
     of: (field) => entries.get(idOf(field)) ?? initialEntryOf(field),
     set: (entry) => setEntries((earlier) => new Map(earlier).set(idOf(entry.field), entry)),

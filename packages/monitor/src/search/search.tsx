@@ -24,7 +24,7 @@ interface Suggestions {
 export function Search() {
   const [text, setText] = useState('');
   const [isOpen, setOpen] = useState(false);
-  const [chosen, setChosen] = useState(0);
+  const [moved, setMoved] = useState<number>();
   const [{ groups, suggestedFor }, setSuggestions] = useState<Suggestions>({ groups: [], suggestedFor: '' });
   const input = useRef<HTMLInputElement>(null);
   const index = useQuery(isOpen ? 'search' : undefined, searchIndex, anyChange).value ?? NOTHING;
@@ -41,9 +41,13 @@ export function Search() {
   }, [text, isOpen, index]);
 
   const items = groups.flatMap((group) => group.items);
+  const chosenIn = (all: readonly Suggestion[]) =>
+    moved ?? (/[:=<>]/.test(text) ? -1 : all.findIndex(({ isDefault }) => isDefault === true));
+  const chosen = chosenIn(items);
   const open = (to: string) => {
     go(to);
     setText('');
+    setMoved(undefined);
     setOpen(false);
     input.current?.blur();
   };
@@ -54,7 +58,7 @@ export function Search() {
     if ('to' in item.take) open(item.take.to);
     else {
       setText(item.take.fill);
-      setChosen(-1);
+      setMoved(undefined);
       input.current?.focus();
     }
   };
@@ -62,17 +66,20 @@ export function Search() {
     // If the user pastes and presses Enter immediately, the shown suggestions belong to the previous text, so they are computed
     // again.
     const current = suggestedFor === text ? groups : await suggestionsFor(text, index).catch(() => []);
-    const item = current.flatMap((group) => group.items)[chosen];
+    const all = current.flatMap((group) => group.items);
+    const item = all[chosenIn(all)];
     if (item !== undefined && !/\s$/.test(text)) take(item);
     else if (text.trim() !== '') open(targetOf(text));
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const step = event.key === 'ArrowDown' ? 1 : event.key === 'ArrowUp' ? -1 : 0;
     if (step !== 0 && items.length > 0) {
-      setChosen((chosen + step + items.length) % items.length);
+      // The default is often near the end of the list, so the first step down goes to the top.
+      const from = moved === undefined && step === 1 && chosen > 0 ? -1 : chosen;
+      setMoved((Math.max(from + step, -1) + items.length) % items.length);
       event.preventDefault();
     } else if (event.key === 'Tab' && !event.shiftKey && text !== '' && items.length > 0) {
-      const first = items[chosen] ?? items[0];
+      const first = items[moved ?? 0];
       if (first !== undefined) take(first);
       event.preventDefault();
     } else if (event.key === 'Enter') {
@@ -101,7 +108,7 @@ export function Search() {
         spellcheck={false}
         onInput={({ currentTarget }) => {
           setText(currentTarget.value);
-          setChosen(/[:=<>]/.test(currentTarget.value) ? -1 : 0);
+          setMoved(undefined);
           setOpen(true);
         }}
         onFocus={() => setOpen(true)}

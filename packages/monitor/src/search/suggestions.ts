@@ -22,6 +22,8 @@ export interface Suggestion {
   readonly text: string;
   readonly note: string;
   readonly state?: StateName;
+  /** Whether Enter takes this suggestion if the user has chosen none. A suggestion that only resembles the text is no default. */
+  readonly isDefault?: boolean;
   /** What choosing the suggestion does: it either opens the URL `to`, or puts the text `fill` into the search box. */
   readonly take: { readonly to: string } | { readonly fill: string };
 }
@@ -82,7 +84,7 @@ export async function suggestionsFor(typed: string, index: SearchIndex): Promise
               : [
                   {
                     title: 'Processes',
-                    items: processItems(index, last, (id, tenantId) => ({
+                    items: processItems(index, /[:=<>]/.test(text) ? last : text, (id, tenantId) => ({
                       to: toProcess(id, '', undefined, tenantId),
                     })),
                   },
@@ -114,10 +116,17 @@ function valueItems(text: string): readonly Suggestion[] {
     {
       text: `Instances matching ${text}`,
       note: 'any part of a case name, business ID, tag or variable',
+      isDefault: true,
       take: { to: toInstances(text) },
     },
     { text: `Instances with ${text} in an error message`, note: '', take: { to: toInstances(error) } },
   ];
+}
+
+/** Whether the typed text is the start of a name, with at least its whole first word. `Lea` may be a customer, not `Leave`. */
+function startsName(name: string, typed: string): boolean {
+  const [whole, start] = [`${name.toLowerCase()} `, typed.trim().toLowerCase()];
+  return start !== '' && whole.startsWith(start) && start.length >= whole.indexOf(' ');
 }
 
 function viewItems(text: string): readonly Suggestion[] {
@@ -125,7 +134,12 @@ function viewItems(text: string): readonly Suggestion[] {
   return savedViews()
     .filter(({ name }) => hasWords(name))
     .slice(0, SHOWN)
-    .map(({ name, address }) => ({ text: name, note: '', take: { to: address } }));
+    .map(({ name, address }) => ({
+      text: name,
+      note: '',
+      isDefault: startsName(name, text),
+      take: { to: address },
+    }));
 }
 
 async function ofKey(key: string): Promise<readonly SuggestionGroup[]> {
@@ -134,7 +148,9 @@ async function ofKey(key: string): Promise<readonly SuggestionGroup[]> {
     const instance = found.kind === 'process-instances' ? key : found.processInstanceKey;
     const note = found.kind.replace(/s$/, '').replaceAll('-', ' ');
     const to = instance === null ? await definitionAddress(key) : toInstance(instance);
-    return to === undefined ? [] : [{ title: 'Key', items: [{ text: key, note, take: { to } }] }];
+    return to === undefined
+      ? []
+      : [{ title: 'Key', items: [{ text: key, note, isDefault: true, take: { to } }] }];
   } catch {
     return [];
   }
@@ -178,8 +194,12 @@ function processItems(
   take: (processDefinitionId: string, tenantId: string) => Suggestion['take'],
 ): readonly Suggestion[] {
   const hasWord = containsWords(word);
+  const isNamed = (process: ProcessStatistics) =>
+    startsName(process.latestProcessDefinitionName ?? '', word) ||
+    startsName(process.processDefinitionId, word);
   return processes
     .filter((process) => hasWord(process.latestProcessDefinitionName ?? '', process.processDefinitionId))
+    .sort((one, other) => Number(isNamed(other)) - Number(isNamed(one)))
     .slice(0, SHOWN)
     .map((process) => {
       const { activeInstancesWithIncidentCount: incidents, activeInstancesWithoutIncidentCount: others } =
@@ -190,6 +210,7 @@ function processItems(
           process.tenantId,
         ),
         note: `${numberText(incidents + others)} active`,
+        isDefault: isNamed(process),
         take: take(process.processDefinitionId, process.tenantId),
         ...(incidents > 0 && { state: 'incident' as const }),
       };
@@ -205,6 +226,8 @@ function errorItems({ groups }: SearchIndex, text: string): readonly Suggestion[
       text: titleOf(group),
       note: `${counted(group.activeIncidents, 'incident')} in v${group.processDefinitionVersion}`,
       state: 'incident' as const,
+      // The cause has placeholders for IDs and quoted texts, so a business ID in a message does not lead to other customers.
+      isDefault: startsName(group.cause, text),
       take: { to: toCause(group) },
     }));
 }

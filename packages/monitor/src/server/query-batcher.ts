@@ -49,8 +49,7 @@ export class QueryBatcher {
   ask(query: Query): Promise<BatchedResponse> {
     const same = this.#waiting.find((each) => isSame(each.query, query));
     if (same !== undefined) return same.response;
-    let resolve: (response: BatchedResponse) => void = () => undefined;
-    const response = new Promise<BatchedResponse>((settle) => (resolve = settle));
+    const { promise: response, resolve } = Promise.withResolvers<BatchedResponse>();
     if (this.#waiting.push({ query, response, resolve }) === 1) setTimeout(() => void this.#sendAll());
     return response;
   }

@@ -4,6 +4,7 @@ import type { BatchedResponse } from '@grevy/api';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
 import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
 import { isProxyFailure } from '@grevy/protocol/proxy-failure';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { PAGE_HEADERS } from '../address.js';
 import { BASE_PATH } from '../base-path.js';
 import { noteSignInOf } from '../sign-in/signed-in.js';
@@ -18,6 +19,8 @@ export class Rejection extends Error {
     message: string,
     /** The structured reason, which the server gives only when it rejects a correction of variables. */
     readonly reason?: CorrectionReason,
+    /** Whether the request was a change that may have been made all the same. */
+    readonly isUndecided = false,
   ) {
     super(message);
   }
@@ -25,6 +28,9 @@ export class Rejection extends Error {
 
 /** The error for a request that got no response from the server. */
 export class Unreachable extends Error {}
+
+/** The error for a change that got no response from the server, and may have been made all the same. */
+export class LostResponse extends Unreachable {}
 
 export const LOST_RESPONSE_ADVICE = 'The change may have been made all the same. Check before you repeat it.';
 
@@ -159,7 +165,11 @@ async function answered(
   }
   const json = body === undefined || isForm ? undefined : jsonOf(body);
   // The warning about a lost response is omitted for queries, deployments and uploads, which are safe to repeat.
-  const noResponse = `The server does not respond.${isQuery || isForm ? '' : ` ${LOST_RESPONSE_ADVICE}`}`;
+  const isRepeatable = isQuery || isForm;
+  const noResponse = (cause?: unknown) =>
+    isRepeatable
+      ? new Unreachable('The server does not respond.', { cause })
+      : new LostResponse(`The server does not respond. ${LOST_RESPONSE_ADVICE}`, { cause });
   let response: Response;
   let text: string;
   try {
@@ -180,7 +190,7 @@ async function answered(
     text = await response.text();
   } catch (error) {
     if (signal?.aborted === true) throw error;
-    throw new Unreachable(noResponse, { cause: error });
+    throw noResponse(error);
   }
   if (!isQuery) lastCommandMs = performance.now();
   noteSignInOf(response);
@@ -188,9 +198,10 @@ async function answered(
     const { detail, reason } = problemOf(text);
     // A proxy's error response, recognized by its missing `detail`, does not show whether Grevy has executed the command. It is
     // treated like no response.
-    if (isProxyFailure(response.status) && detail === undefined && !isQuery)
-      throw new Unreachable(noResponse);
-    throw new Rejection(response.status, detail ?? response.statusText, reason);
+    if (isProxyFailure(response.status) && detail === undefined && !isQuery) throw noResponse();
+    const isUndecided =
+      !isRepeatable && (response.status === 502 || (response.status >= 500 && detail === undefined));
+    throw new Rejection(response.status, detail ?? response.statusText, reason, isUndecided);
   }
   const isJson = response.headers.get('content-type')?.startsWith('application/json') === true;
   return isJson && text !== '' ? (JSON.parse(text) as unknown) : text;
@@ -211,9 +222,5 @@ interface ProblemDetail {
 }
 
 function problemOf(text: string): ProblemDetail {
-  try {
-    return (JSON.parse(text) as ProblemDetail | null) ?? {};
-  } catch {
-    return {};
-  }
+  return tryParseJson(text) ?? {};
 }

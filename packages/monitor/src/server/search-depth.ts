@@ -1,7 +1,7 @@
 /** Searches that read the newest rows first, and older ones in further steps. */
 import { SEARCH_DEPTH_FACTOR } from '@grevy/api/search';
 import { useState } from 'preact/hooks';
-import { post, Rejection } from './request.js';
+import { post } from './request.js';
 
 /**
  * Tracks how many of the newest rows a search covers. `deepen` extends the search to older rows.
@@ -14,18 +14,11 @@ export function useSearchDepth(search: string | undefined, firstDepth: number) {
 }
 
 /** Sends a search request that covers only the newest `depth` rows, or all rows if `depth` is undefined. */
-export async function searchToDepth<Result>(
+export function searchToDepth<Result>(
   path: string,
   depth: number | undefined,
   body: unknown,
   signal?: AbortSignal,
 ): Promise<Result> {
-  if (depth === undefined) return post(path, body, signal);
-  try {
-    return await post(`${path}?searchDepth=${depth}`, body, signal);
-  } catch (error) {
-    // During a rolling upgrade, a gateway of 1.6 rejects the parameter.
-    if (error instanceof Rejection && error.status === 400) return post(path, body, signal);
-    throw error;
-  }
+  return post(depth === undefined ? path : `${path}?searchDepth=${depth}`, body, signal);
 }

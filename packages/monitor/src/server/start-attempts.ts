@@ -3,12 +3,11 @@
  * reported the outcome, so a repeated request never starts a second instance.
  */
 import type { ProcessInstance } from '@grevy/api';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { texts } from '../texts/texts.js';
-import { post, postWithKey, Rejection } from './request.js';
+import { postWithKey, Rejection } from './request.js';
 
 const PATH = '/process-instances';
-const OTHER_REQUEST = /the key has started process instance '(\d+)' with another request/;
-const UPGRADE_NOT_FINISHED = 'An Idempotency-Key cannot be used';
 
 /** Holds the idempotency key of an attempt whose outcome is unknown. A Preact ref fits this interface. */
 export interface PendingKey {
@@ -28,31 +27,16 @@ export async function startInstance(body: object, pending: PendingKey): Promise<
     return processInstanceKey;
   } catch (error) {
     if (!isDefinite(error)) throw new Error(texts.start.unconfirmed, { cause: error });
-    const startedKey = OTHER_REQUEST.exec(error.message)?.[1];
-    const isUpgrading = error.message.startsWith(UPGRADE_NOT_FINISHED);
-    if (startedKey !== undefined || isUpgrading) pending.current = undefined;
+    const reason = errorReasonOf(error.message);
+    const [startedKey] = reason?.kind === 'IDEMPOTENCY_KEY_REUSED' ? reason.values : [];
+    if (startedKey !== undefined) pending.current = undefined;
     // Any other rejection proves that this attempt has started no instance, so its idempotency key is dropped, unless an earlier
     // attempt with an unknown outcome has used it. Status 503 proves nothing: the browser may have resent the request after a
     // broken connection, and the first request may have been executed.
     else if (error.status !== 503) pending.current = earlierKey;
     // An earlier attempt has started the instance, and the user has changed the input since then.
     if (startedKey !== undefined) throw new Error(texts.start.startedEarlier(startedKey), { cause: error });
-    if (!isUpgrading) throw error;
-    // A gateway of the previous release may have executed the earlier attempt and ignored its idempotency key.
-    if (earlierKey !== undefined) throw new Error(texts.start.mayHaveStarted, { cause: error });
-    return startWithoutKey(body);
-  }
-}
-
-/**
- * Starts an instance without an idempotency key. This is the fallback during a rolling upgrade, when the cluster rejects such
- * keys.
- */
-async function startWithoutKey(body: object): Promise<string> {
-  try {
-    return (await post<ProcessInstance>(PATH, body)).processInstanceKey;
-  } catch (error) {
-    throw isDefinite(error) ? error : new Error(texts.start.mayHaveStarted, { cause: error });
+    throw error;
   }
 }
 

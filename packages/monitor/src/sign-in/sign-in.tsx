@@ -6,13 +6,20 @@ import { texts } from '../texts/texts.js';
 import { COMPONENTS, pagesOf, useOwnUser } from './pages.js';
 import { PasswordForm } from './password-form.js';
 import { signOut } from './sign-out.js';
-import { useWantsPassword } from './signed-in.js';
+import { useLacksAdministrator, useWantsPassword } from './signed-in.js';
 
 export function SignIn({ screen, problem }: { screen: string; problem: string | null }) {
+  const lacksAdministrator = useLacksAdministrator();
   if (useWantsPassword()) {
     return (
       <Gate title={texts.signIn.title}>
         <p>{texts.signIn.why}</p>
+        {lacksAdministrator && (
+          <p>
+            {texts.signIn.noAdministrator} <code>grevy user create NAME --first-admin</code>.{' '}
+            {texts.signIn.lostAdministrator}
+          </p>
+        )}
         <PasswordForm />
       </Gate>
     );

@@ -2,6 +2,7 @@
 import { SharedValue, useSharedValue } from '../parts/shared-value.js';
 
 const demand = new SharedValue<'password' | 'issuer' | undefined>(undefined);
+const lacksAdministrator = new SharedValue(false);
 let hasResponse = false;
 
 /**
@@ -23,7 +24,9 @@ export async function whileSessionIsReplaced(change: Promise<unknown>): Promise<
 export function noteSignInOf({ status, headers }: Response): void {
   if (status === 401 && performance.now() < replacedUntilMs) return;
   hasResponse ||= status < 500;
-  const wantsPassword = headers.get('www-authenticate')?.startsWith('Form') === true;
+  const challenge = headers.get('www-authenticate') ?? '';
+  const wantsPassword = challenge.startsWith('Form');
+  if (wantsPassword) lacksAdministrator.value = challenge.includes('administrator="none"');
   if (status === 401) demand.value = wantsPassword ? 'password' : 'issuer';
   // A server error says nothing about the session, so it must not hide the sign-in form while the user is typing.
   else if (status < 500) demand.value = undefined;
@@ -48,4 +51,8 @@ export function useSignedOut(): boolean {
 
 export function useWantsPassword(): boolean {
   return useSharedValue(demand) === 'password';
+}
+
+export function useLacksAdministrator(): boolean {
+  return useSharedValue(lacksAdministrator);
 }

@@ -1,4 +1,5 @@
 /** Hooks that pick the tenant for filters, commands and new entities, based on the signed-in user's tenants. */
+import type { SignedInUser } from '@grevy/api';
 import { useContext } from 'preact/hooks';
 import { DEFAULT_TENANT } from '../address.js';
 import { CurrentUser } from './permissions.js';
@@ -16,4 +17,8 @@ export function useNamedTenant(tenantId: string | undefined): string | undefined
 export function useProposedTenant(): string {
   const tenantIds = useContext(CurrentUser)?.tenantIds ?? [];
   return tenantIds.includes(DEFAULT_TENANT) ? DEFAULT_TENANT : (tenantIds[0] ?? DEFAULT_TENANT);
+}
+
+export function lacksTenant(user: SignedInUser | null | undefined): boolean {
+  return user?.tenantIds.length === 0;
 }

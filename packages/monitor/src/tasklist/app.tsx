@@ -11,6 +11,7 @@ import { CanWrite } from '../parts/write-button.js';
 import { CurrentUser } from '../sign-in/permissions.js';
 import { NoAccess, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
+import { lacksTenant } from '../sign-in/tenants.js';
 import { texts } from '../texts/texts.js';
 import { REQUESTS, START, TASKLIST, WORKLOAD } from './address.js';
 import { InboxPage } from './inbox.js';
@@ -54,6 +55,11 @@ export function App() {
           <ThemeAndHelp onHelp={showKeys} />
         </div>
       </header>
+      {lacksTenant(user) && (
+        <p class="banner b-idle" role="status">
+          {texts.noTenant.title}. {texts.noTenant.effect}
+        </p>
+      )}
       {health.state === 'lost' && (
         <p class="banner b-idle" role="status">
           {texts.inbox.offline}

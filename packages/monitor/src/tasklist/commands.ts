@@ -1,8 +1,10 @@
 /** The task list's actions on user tasks, implemented as calls of the public REST API. */
 import type { UserTask } from '@grevy/api';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { FormSubmission } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
-import { post, send } from '../server/request.js';
+import { hasHiddenPart } from '../server/masks.js';
+import { post, Rejection, send } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 import { formatProblem } from './problems.js';
 
@@ -25,7 +27,16 @@ export interface Changeset {
   readonly priority?: number;
 }
 
-const pathOf = ({ userTaskKey }: UserTask) => `/user-tasks/${userTaskKey}`;
+const pathOf = ({ userTaskKey }: Pick<UserTask, 'userTaskKey'>) => `/user-tasks/${userTaskKey}`;
+
+/**
+ * Returns attributes of a task as the user has seen them, so that the server overwrites no change by somebody else. A masked value
+ * is left out, because it would never be equal to the stored one.
+ */
+function shown(task: UserTask, ...names: readonly (keyof UserTask)[]): Readonly<Record<string, unknown>> {
+  const values = names.map((name) => [name, task[name] ?? ''] as const);
+  return Object.fromEntries(values.filter(([, value]) => !hasHiddenPart(JSON.stringify(value))));
+}
 
 /** Assigns the task only if it is unassigned. If several users claim a task at once, only one of them gets it. */
 export function claim(task: UserTask, assignee: string): Promise<void> {
@@ -33,24 +44,36 @@ export function claim(task: UserTask, assignee: string): Promise<void> {
 }
 
 export function assign(task: UserTask, assignee: string): Promise<void> {
-  return post(`${pathOf(task)}/assignment`, { assignee });
+  return post(`${pathOf(task)}/assignment`, { assignee, expected: shown(task, 'assignee') });
 }
 
 /** Unassigns the task and offers it to one group. This is a single command, so the task is never left half changed (ADR 205). */
 export function assignToGroup(task: UserTask, groupId: string): Promise<void> {
-  return post(`/grevy${pathOf(task)}/group-assignment`, { groupId });
+  return post(`/grevy${pathOf(task)}/group-assignment`, {
+    groupId,
+    expected: shown(task, 'assignee', 'candidateGroups', 'candidateUsers'),
+  });
 }
 
 export function unassign(task: UserTask): Promise<unknown> {
-  return send('DELETE', `${pathOf(task)}/assignee`);
+  const { assignee } = shown(task, 'assignee');
+  const query = typeof assignee === 'string' ? `?expectedAssignee=${encodeURIComponent(assignee)}` : '';
+  return send('DELETE', `${pathOf(task)}/assignee${query}`);
 }
 
 export function update(task: UserTask, changeset: Changeset): Promise<unknown> {
-  return send('PATCH', pathOf(task), { changeset });
+  const changed = (['dueDate', 'followUpDate', 'priority'] as const).filter((name) => name in changeset);
+  return send('PATCH', pathOf(task), { changeset, expected: shown(task, ...changed) });
 }
 
-export function complete(task: UserTask, submission: FormSubmission): Promise<void> {
-  return post(`${pathOf(task)}/completion`, submission);
+export function complete(task: Pick<UserTask, 'userTaskKey'>, submission: FormSubmission): Promise<void> {
+  const { expectedVariables, ...unconditional } = submission;
+  return post(`${pathOf(task)}/completion`, submission).catch((error: unknown) => {
+    // During a rolling upgrade, the request may reach a gateway of 1.7, which does not know the condition.
+    const reason = error instanceof Rejection ? errorReasonOf(error.message) : undefined;
+    if (expectedVariables === undefined || reason?.kind !== 'UNKNOWN_PROPERTY') throw error;
+    return complete(task, unconditional);
+  });
 }
 
 export function newNoteName(): string {

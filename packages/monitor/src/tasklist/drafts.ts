@@ -1,6 +1,9 @@
 /** Drafts are the entries that people have not submitted yet. They are kept in the browser, for each person and form (ADR 139). */
-import { useMemo, useState } from 'preact/hooks';
+import type { UserTask } from '@grevy/api';
+import { useEffect, useMemo, useState } from 'preact/hooks';
+import { isInvalidEntry } from '../forms/form-values.js';
 import type { Draft } from '../forms/form-viewer.js';
+import { isData, valueAt } from '../forms/schema.js';
 import type { PendingKey } from '../server/start-attempts.js';
 import { DRAFT_PREFIX, draftKeys, readStored, store } from '../sign-in/personal-storage.js';
 
@@ -16,10 +19,20 @@ export interface DraftState {
   /** A counter that increases when the draft is discarded, so that the form reopens. */
   readonly generation: number;
   readonly status: 'untouched' | 'saved' | 'unsaved';
+  /** Whether another tab has changed the draft since this form opened. */
+  readonly isShared: boolean;
   readonly save: (draft: Draft) => void;
   /** Removes the draft after its form was submitted. */
   readonly remove: () => void;
   readonly discard: () => void;
+}
+
+const keyOf = (...parts: readonly string[]) => `${DRAFT_PREFIX}${JSON.stringify(parts)}` as const;
+
+export const formIdOf = ({ userTaskKey, creationDate }: UserTask) => `${userTaskKey} ${creationDate}`;
+
+export function hasDraft(username: string, task: UserTask): boolean {
+  return readStored(keyOf(username, formIdOf(task))) !== undefined;
 }
 
 /**
@@ -27,23 +40,47 @@ export interface DraftState {
  * @param formId identifies the form uniquely, even among the forms of an earlier server at the same URL
  */
 export function useDraft(username: string, formId: string): DraftState {
-  const key = `${DRAFT_PREFIX}${JSON.stringify([username, formId])}` as const;
+  const key = keyOf(username, formId);
   const [generation, setGeneration] = useState(0);
   const [status, setStatus] = useState<DraftState['status']>('untouched');
   const restored = useMemo(() => readStored<StoredDraft>(key), [key, generation]);
+  const own = useMemo(() => ({ data: restored?.data }), [restored, generation]);
+  const [isShared, setShared] = useState(false);
+  useEffect(() => {
+    const note = (event: StorageEvent) => event.key === key && setShared(event.newValue !== null);
+    addEventListener('storage', note);
+    return () => removeEventListener('storage', note);
+  }, [key]);
   const remove = () => void store(key, undefined);
   return {
     restored,
     generation,
     status,
-    save: (draft) => setStatus(store(key, { ...draft, savedMs: Date.now() }) ? 'saved' : 'unsaved'),
+    isShared,
+    save: (draft) => {
+      const data = withChanges(readStored<StoredDraft>(key)?.data ?? own.data, own.data, draft.data);
+      const isStored = store(key, { ...draft, data, savedMs: Date.now() });
+      if (isStored) own.data = draft.data;
+      setStatus(isStored ? 'saved' : 'unsaved');
+    },
     remove,
     discard: () => {
       remove();
       setStatus('untouched');
+      setShared(false);
       setGeneration(generation + 1);
     },
   };
+}
+
+/** Applies the changes from `before` to `after` to the stored entries, so that the fields of another tab stay. */
+function withChanges(stored: unknown, before: unknown, after: unknown): unknown {
+  if (JSON.stringify(before) === JSON.stringify(after)) return stored ?? after;
+  if (!isData(stored) || !isData(after) || isInvalidEntry(stored) || isInvalidEntry(after)) return after;
+  const names = Object.keys({ ...stored, ...after });
+  return Object.fromEntries(
+    names.map((name) => [name, withChanges(stored[name], valueAt(before, [name]), after[name])]),
+  );
 }
 
 /**
@@ -51,7 +88,7 @@ export function useDraft(username: string, formId: string): DraftState {
  * with the drafts.
  */
 export function usePendingKey(username: string, formId: string): PendingKey {
-  const name = `${DRAFT_PREFIX}${JSON.stringify([username, formId, 'pending key'])}` as const;
+  const name = keyOf(username, formId, 'pending key');
   return useMemo(() => {
     let key = readStored<{ readonly key: string }>(name)?.key;
     return {

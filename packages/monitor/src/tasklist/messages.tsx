@@ -1,8 +1,9 @@
 /** The messages above a form, which report the state of its task or draft, or why its submission was rejected. */
+import type { UserTask } from '@grevy/api';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
-import type { DraftState } from './drafts.js';
+import { type DraftState, hasDraft } from './drafts.js';
 
 export function Message({
   isWarning = false,
@@ -34,8 +35,16 @@ export function Problem({ text }: { text: string }) {
   );
 }
 
-export function DraftMessage({ draft: { restored, status, discard } }: { draft: DraftState }) {
+/** Tells a user who is about to part with tasks that the next assignee does not get their drafts. */
+export function DraftsLeft({ tasks, username }: { tasks: readonly UserTask[]; username: string }) {
+  return tasks.some((task) => hasDraft(username, task)) ? (
+    <Message isWarning>{texts.reassign.draftStays}</Message>
+  ) : null;
+}
+
+export function DraftMessage({ draft: { restored, status, isShared, discard } }: { draft: DraftState }) {
   if (status === 'unsaved') return <Message isWarning>{texts.task.draftNotSaved}</Message>;
+  if (isShared) return <Message isWarning>{texts.task.draftShared}</Message>;
   if (restored === undefined) return null;
   const { fileNames } = restored;
   return (

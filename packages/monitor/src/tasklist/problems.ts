@@ -1,22 +1,26 @@
 /** Turns the errors of task actions into messages for business users, without keys or engine jargon. */
+import { inPlainWords } from '@grevy/api/plain-words';
 import { messageOf } from '@grevy/protocol/message-of';
-import { Rejection, Unreachable } from '../server/request.js';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
+import { LostResponse, Rejection, Unreachable } from '../server/request.js';
 import { texts } from '../texts/texts.js';
-
-const DENIED = /was denied by Task Listener(?:\. Reason to deny: '(.*)')?/s;
-const FORM_MISMATCH = /Expected the variables to match the form, but (.*)/s;
 
 export function formatProblem(error: unknown): string {
   const { problems } = texts;
+  if (error instanceof LostResponse || (error instanceof Rejection && error.isUndecided))
+    return problems.lostResponse;
   if (error instanceof Unreachable) return problems.unreachable;
   if (!(error instanceof Rejection)) return messageOf(error);
-  const denial = DENIED.exec(error.message);
-  if (denial !== null) return problems.denied(denial[1] ?? '');
-  const [, details] = FORM_MISMATCH.exec(error.message) ?? [];
-  if (details !== undefined) return problems.formMismatch(details, details.match(/(?<=^'|; ')[^']+/g) ?? []);
-  if (error.status === 409 && error.message.includes('already been assigned')) return problems.taken;
-  if (error.status === 409 && error.message.includes('but it is in state')) return problems.busy;
-  if (error.status === 404 && error.message.includes('user task')) return problems.ended;
+  const { kind, values: [first = '', second, third = ''] = [] } = errorReasonOf(error.message) ?? {};
+  if (kind === 'TASK_CHANGE_DENIED') return problems.denied(third);
+  if (kind === 'CHANGED_SINCE_READ') return problems.changed;
+  if (kind === 'UPGRADE_NOT_FINISHED') return problems.upgrading;
+  if (kind === 'FORM_MISMATCH') return problems.formMismatch(first, first.match(/(?<=^'|; ')[^']+/g) ?? []);
+  if (kind === 'INSTANCE_SUSPENDED') return problems.suspended;
+  if (kind === 'TASK_TAKEN') return problems.taken;
+  if (kind === 'IN_OTHER_STATE') return problems.busy;
+  if (kind === 'TASK_CHANGE_CANCELED' || (kind === 'NO_SUCH_ENTITY' && second === 'user task'))
+    return problems.ended;
   const byStatus: Readonly<Record<number, string>> = {
     403: problems.forbidden,
     413: problems.tooLarge,
@@ -25,5 +29,5 @@ export function formatProblem(error: unknown): string {
     503: problems.unreachable,
     504: problems.slow,
   };
-  return byStatus[error.status] ?? error.message;
+  return byStatus[error.status] ?? inPlainWords(error.message);
 }

@@ -1,9 +1,11 @@
 /** The dialog that reassigns tasks to a user or a group. It describes the effect before the user confirms. */
+import { errorReasonOf } from '@grevy/protocol/error-reason';
+import { messageOf } from '@grevy/protocol/message-of';
 import { useState } from 'preact/hooks';
 import { texts } from '../texts/texts.js';
-import { type ActionProps, ChangeDialog } from './change-dialog.js';
+import { type ActionProps, type Change, ChangeDialog } from './change-dialog.js';
 import { assign, assignToGroup } from './commands.js';
-import { Message } from './messages.js';
+import { DraftsLeft, Message } from './messages.js';
 import { type ChosenRecipient, RecipientField } from './recipient-field.js';
 
 export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => void) | undefined }) {
@@ -14,13 +16,22 @@ export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => vo
   // not be chosen, because the task would be in nobody's inbox.
   const isReady = chosen !== undefined && !(chosen.type === 'GROUP' && chosen.canOpen === false);
   const isDoubtful = chosen?.isUnknown === true || chosen?.canOpen === false;
+  const reassign: Change = (task) =>
+    (chosen?.type === 'GROUP' ? assignToGroup : assign)(task, chosen?.id ?? '');
+  // Editing a form claims its task, and the page may not show that yet. The user's own claim is no change by somebody else.
+  const change: Change = (task) =>
+    reassign(task).catch((error: unknown) => {
+      if (task.assignee !== null || errorReasonOf(messageOf(error))?.kind !== 'CHANGED_SINCE_READ')
+        throw error;
+      return reassign({ ...task, assignee: props.username });
+    });
   return (
     <ChangeDialog
       {...props}
       title={texts.actions.reassign}
       action={isReady && isDoubtful ? words.anyway : texts.actions.reassign}
       isReady={isReady}
-      change={(task) => (chosen?.type === 'GROUP' ? assignToGroup : assign)(task, chosen?.id ?? '')}
+      change={change}
       formatSuccess={(count) => words.done(count, name)}
       onDone={onDone}
     >
@@ -32,6 +43,7 @@ export function Reassign({ onDone, ...props }: ActionProps & { onDone: (() => vo
       {chosen !== undefined && (
         <Message isWarning={isDoubtful}>{effectOf(chosen, name, props.tasks.length)}</Message>
       )}
+      <DraftsLeft {...props} />
     </ChangeDialog>
   );
 }

@@ -59,7 +59,9 @@ export function RecipientField({ userTaskKeys, chosen, onChange }: RecipientFiel
     event.stopPropagation();
   };
   const words = texts.reassign;
-  const hint = found?.hasMore === true ? words.typeForMore : options.length === 0 ? words.nobodyFound : '';
+  const nobody =
+    userTaskKeys.length > 1 ? `${words.nobodyFound} ${words.needsCommonCandidate}` : words.nobodyFound;
+  const hint = found?.hasMore === true ? words.typeForMore : options.length === 0 ? nobody : '';
   return (
     <div class="recipient">
       <label class="field">

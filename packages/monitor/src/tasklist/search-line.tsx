@@ -1,5 +1,6 @@
 /** The search box above a list. It searches when the user pauses typing. */
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useTyped } from '../parts/use-typed.js';
 
 const TYPING_PAUSE_MS = 250;
 
@@ -10,16 +11,17 @@ interface SearchLineProps {
 }
 
 export function SearchLine({ label, search, onSearch }: SearchLineProps) {
-  const [typed, setTyped] = useState(search);
+  const [typed, setTyped] = useTyped(search);
   // The timer calls the latest `onSearch`, because the user may choose a filter while the timer runs.
   const latest = useRef(onSearch);
   latest.current = onSearch;
-  useEffect(() => setTyped(search), [search]);
-  useEffect(() => {
-    if (typed === search) return undefined;
-    const timer = setTimeout(() => latest.current(typed), TYPING_PAUSE_MS);
-    return () => clearTimeout(timer);
-  }, [typed]);
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  useLayoutEffect(() => () => clearTimeout(timer.current), [search]);
+  const onType = (text: string) => {
+    setTyped(text);
+    clearTimeout(timer.current);
+    if (text !== search) timer.current = setTimeout(() => latest.current(text), TYPING_PAUSE_MS);
+  };
   return (
     <input
       id="search"
@@ -27,7 +29,7 @@ export function SearchLine({ label, search, onSearch }: SearchLineProps) {
       aria-label={label}
       placeholder={label}
       value={typed}
-      onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+      onInput={({ currentTarget }) => onType(currentTarget.value)}
     />
   );
 }

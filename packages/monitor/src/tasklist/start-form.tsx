@@ -1,6 +1,7 @@
 /** The start form of one version of a process. */
 import type { StartableProcess } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { startFormOf } from '../forms/form-content.js';
 import { collectFrom, FormView } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
@@ -101,7 +102,7 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
 function formatStartProblem(error: unknown): string {
   if (error instanceof Rejection && error.status === 404) return texts.start.versionDeleted;
   if (error instanceof Rejection && error.status === 403)
-    return error.message.includes('not the latest version')
+    return errorReasonOf(error.message)?.kind === 'VERSION_REPLACED'
       ? texts.start.versionReplaced
       : texts.start.notStartable;
   return formatProblem(error);

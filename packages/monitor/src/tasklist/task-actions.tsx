@@ -10,6 +10,7 @@ import { texts } from '../texts/texts.js';
 import { type ActionProps, type Change, ChangeDialog } from './change-dialog.js';
 import { changeEach, claim, unassign, update } from './commands.js';
 import { isAhead, morningIn } from './dates.js';
+import { DraftsLeft } from './messages.js';
 import { Reassign } from './reassign.js';
 import { mayClaim, mayUpdate } from './permissions.js';
 import { formatProblem } from './problems.js';
@@ -31,7 +32,11 @@ export function TaskActions({ tasks, username, onReassigned }: ActionProps & { o
       (error: unknown) => tell({ text: formatProblem(error) }),
     );
   const askToUnassign = () =>
-    openDialog(<ChangeDialog tasks={taken} username={username} title={actions.unassign} change={unassign} />);
+    openDialog(
+      <ChangeDialog tasks={taken} username={username} title={actions.unassign} change={unassign}>
+        <DraftsLeft tasks={taken} username={username} />
+      </ChangeDialog>,
+    );
   return (
     <div class="task-actions">
       {free.length > 0 && (

@@ -19,7 +19,7 @@ import { CurrentUser, missingPermissionOf } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { toInbox } from './address.js';
 import { assign } from './commands.js';
-import { useDraft } from './drafts.js';
+import { formIdOf, useDraft } from './drafts.js';
 import { DraftMessage, Message, Problem } from './messages.js';
 import { offerNextTask } from './next-task.js';
 import { Page } from './page.js';
@@ -74,7 +74,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   );
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
-  const draft = useDraft(username, `${task.userTaskKey} ${task.creationDate}`);
+  const draft = useDraft(username, formIdOf(task));
   const canWrite = useContext(CanWrite);
   const isShown = useRef(true);
   useEffect(() => () => void (isShown.current = false), []);

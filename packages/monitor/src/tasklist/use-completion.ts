@@ -74,6 +74,7 @@ export function useCompletion(
 
   const report = (error: unknown) => {
     const text = formatProblem(error);
+    if (text === texts.problems.changed) return setProblem(texts.form.outdated);
     setProblem(text === texts.problems.taken && latest.current.task.assignee !== null ? undefined : text);
   };
 

@@ -58,6 +58,9 @@ export const ENGLISH_INBOX = {
     unknown: { USER: 'Use as an unknown username', GROUP: 'Use as an unknown group' },
     typeForMore: 'There are more. Type to narrow the list.',
     nobodyFound: 'No person or group was found.',
+    needsCommonCandidate:
+      'If you may hand tasks over only to their candidates, the recipient has to be a candidate of each selected task. Try one task at a time.',
+    draftStays: 'Your draft stays in this browser. The next person does not see what you have typed.',
     effect: {
       USER: (name: string, count: number) => `${theyAre(count)} assigned to ${name} afterwards.`,
       GROUP: (name: string, count: number) =>

@@ -12,10 +12,16 @@ export const ENGLISH = {
     gone: 'This document has expired or was deleted.',
     failed: 'The download failed.',
     preview: 'Preview',
+    remove: 'Remove',
+    removeOne: (name: string) => `Remove ${name}`,
   },
   missingPermission: (type: string, permission: string, id?: string) =>
     `This needs the permission ${permission} on ${type}${id === undefined ? '' : ` ${id}`}.`,
   missingRole: (role: string) => `This needs the role ${role}.`,
+  noTenant: {
+    title: 'You belong to no tenant',
+    effect: 'You therefore see no processes and no tasks. Ask an administrator to add you to a tenant.',
+  },
   cannotWrite: 'Changes are not possible while the server is read-only or unreachable.',
   languageName: 'English',
   close: 'Close',
@@ -38,6 +44,10 @@ export const ENGLISH = {
       wrongPassword: 'The username or the password is wrong.',
       tooManyAttempts: 'Too many wrong passwords. Try again in a few seconds.',
     },
+    noAdministrator:
+      'This server has no administrator. To create the first one, run this command on the server’s own machine:',
+    lostAdministrator:
+      'If the server has had an administrator before, name a new one in its initial data instead.',
     username: 'Username',
     password: 'Password',
     noAccess: 'You have no access',
@@ -57,7 +67,8 @@ export const ENGLISH = {
       wrong: 'The current password is wrong.',
       tooShort: (length: number) => `Use at least ${length} characters.`,
       tooLong: 'The new password is too long.',
-      failed: 'The server has not confirmed the change. Try again in a moment.',
+      failed:
+        'The server has not confirmed the change. If your current password no longer works, use the new one.',
     },
     signedInAs: (name: string) => `Signed in as ${name}`,
     signOut: 'Sign out',
@@ -89,6 +100,8 @@ export const ENGLISH = {
     hasPlaceholder: 'An entry contains “(hidden)”, which stands for a masked value and cannot be saved.',
     outdated:
       'The data of this task has changed since you opened it. Reload the page and check your entries.',
+    outdatedDraft:
+      'Your entries in a list were left out, because its rows may have changed. Enter them again.',
     notOpen: 'The form has not opened, so nothing was sent.',
     notUploaded: (name: string, reason: string) => `${name} was not uploaded. ${reason}`,
     invalidExpression: 'An expression of this form is not valid, so the form may not work as intended.',
@@ -187,6 +200,8 @@ export const ENGLISH = {
     inputKept: 'What you typed is still here.',
     draftRestored: 'Your draft was restored.',
     chooseFilesAgain: (names: string) => `Choose these files again: ${names}.`,
+    draftShared:
+      'You have also typed into this form in another tab. Reload the page to see the entries of both. For each field, the latest entry counts.',
     discardDraft: 'Discard draft',
     draftNotSaved: 'This browser cannot save your draft. Keep the page open until you are done.',
     elsewhere: 'This task is done in another application:',
@@ -224,7 +239,13 @@ export const ENGLISH = {
   },
   problems: {
     unreachable: 'The server does not respond. Try again in a moment.',
+    lostResponse:
+      'The server has not confirmed the change, but it may have been made. Check before you repeat it.',
     forbidden: 'You do not have the permission to do this.',
+    changed:
+      'Nothing was changed, because this has changed since you opened it. Look at it again, and repeat the action if you still want it.',
+    upgrading: 'This is not possible while the servers are being upgraded. Nothing was changed.',
+    suspended: 'This case is paused, so nothing was changed. Try again when it has been resumed.',
     ended: 'This task is no longer open.',
     taken: 'Somebody else was faster and has this task.',
     busy: 'Another change of this task is being checked. Try again in a moment.',
@@ -261,8 +282,6 @@ export const ENGLISH = {
     choose: 'Choose a process from the list.',
     noForm: 'This process needs no input.',
     unconfirmed: 'The server has not confirmed the start. Try again here: the process will not start twice.',
-    mayHaveStarted:
-      'The server has not confirmed the start. Check whether the process has started before you try again.',
     startedEarlier: (reference: string) =>
       `Your earlier attempt has started the process, with the input of that time. Reference: ${reference}. Start again only if you want a second one.`,
     lastUnconfirmed:

@@ -59,6 +59,9 @@ export const GERMAN_INBOX: typeof ENGLISH_INBOX = {
     unknown: { USER: 'Als unbekannten Benutzer verwenden', GROUP: 'Als unbekannte Gruppe verwenden' },
     typeForMore: 'Es gibt weitere. Tippen Sie, um die Liste einzugrenzen.',
     nobodyFound: 'Es wurde keine Person und keine Gruppe gefunden.',
+    needsCommonCandidate:
+      'Wenn Sie Aufgaben nur an deren Kandidaten übergeben dürfen, muss der Empfänger für jede ausgewählte Aufgabe vorgesehen sein. Versuchen Sie es mit einer Aufgabe nach der anderen.',
+    draftStays: 'Ihr Entwurf bleibt in diesem Browser. Die nächste Person sieht Ihre Eingaben nicht.',
     effect: {
       USER: (name, count) => `${theyAre(count)} danach ${name} zugewiesen.`,
       GROUP: (name, count) =>

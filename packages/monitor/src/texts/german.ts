@@ -12,10 +12,17 @@ export const GERMAN: Texts = {
     gone: 'Dieses Dokument ist abgelaufen oder wurde gelöscht.',
     failed: 'Das Herunterladen ist fehlgeschlagen.',
     preview: 'Vorschau',
+    remove: 'Entfernen',
+    removeOne: (name) => `${name} entfernen`,
   },
   missingPermission: (type, permission, id) =>
     `Dafür fehlt die Berechtigung ${permission} auf ${type}${id === undefined ? '' : ` ${id}`}.`,
   missingRole: (role) => `Dafür fehlt die Rolle ${role}.`,
+  noTenant: {
+    title: 'Sie gehören zu keinem Mandanten',
+    effect:
+      'Deshalb sehen Sie keine Prozesse und keine Aufgaben. Bitten Sie Ihre Administration, Sie einem Mandanten hinzuzufügen.',
+  },
   cannotWrite:
     'Änderungen sind nicht möglich, solange der Server schreibgeschützt oder nicht erreichbar ist.',
   languageName: 'Deutsch',
@@ -42,6 +49,10 @@ export const GERMAN: Texts = {
       wrongPassword: 'Der Benutzername oder das Passwort ist falsch.',
       tooManyAttempts: 'Zu viele falsche Passwörter. Versuchen Sie es in einigen Sekunden noch einmal.',
     },
+    noAdministrator:
+      'Dieser Server hat keinen Administrator. Den ersten legen Sie mit diesem Befehl auf dem Rechner des Servers an:',
+    lostAdministrator:
+      'Hatte der Server schon einmal einen Administrator, nennen Sie stattdessen einen neuen in seinen Anfangsdaten.',
     username: 'Benutzername',
     password: 'Passwort',
     noAccess: 'Sie haben keinen Zugriff',
@@ -61,7 +72,8 @@ export const GERMAN: Texts = {
       wrong: 'Das bisherige Passwort ist falsch.',
       tooShort: (length) => `Verwenden Sie mindestens ${length} Zeichen.`,
       tooLong: 'Das neue Passwort ist zu lang.',
-      failed: 'Der Server hat die Änderung nicht bestätigt. Versuchen Sie es gleich noch einmal.',
+      failed:
+        'Der Server hat die Änderung nicht bestätigt. Falls Ihr bisheriges Passwort nicht mehr gilt, verwenden Sie das neue.',
     },
     signedInAs: (name) => `Angemeldet als ${name}`,
     signOut: 'Abmelden',
@@ -95,6 +107,8 @@ export const GERMAN: Texts = {
       'Eine Eingabe enthält „(hidden)“. Das steht für einen verborgenen Wert und kann nicht gespeichert werden.',
     outdated:
       'Die Daten dieser Aufgabe haben sich inzwischen geändert. Laden Sie die Seite neu und prüfen Sie Ihre Eingaben.',
+    outdatedDraft:
+      'Ihre Eingaben in einer Liste fehlen, weil sich deren Zeilen geändert haben können. Geben Sie sie erneut ein.',
     notOpen: 'Das Formular ist nicht geöffnet, deshalb wurde nichts gesendet.',
     notUploaded: (name, reason) => `${name} wurde nicht hochgeladen. ${reason}`,
     invalidExpression:
@@ -156,7 +170,7 @@ export const GERMAN: Texts = {
       'Please select a valid value, the two nearest valid values are {previousValue} and {nextValue}.':
         'Die nächsten gültigen Werte sind {previousValue} und {nextValue}.',
       'Previous page': 'Vorige Seite',
-      'Remove list item {value}': 'Eintrag {value} entfernen',
+      'Remove list item {index}': 'Eintrag {index} entfernen',
       'Remove tag': 'Entfernen',
       Search: 'Suchen',
       Select: 'Auswählen',
@@ -257,6 +271,8 @@ export const GERMAN: Texts = {
     inputKept: 'Ihre Eingaben sind noch da.',
     draftRestored: 'Ihr Entwurf wurde wiederhergestellt.',
     chooseFilesAgain: (names) => `Wählen Sie diese Dateien erneut aus: ${names}.`,
+    draftShared:
+      'Sie haben dieses Formular auch in einem anderen Tab bearbeitet. Laden Sie die Seite neu, um die Eingaben aus beiden zu sehen. Für jedes Feld gilt die letzte Eingabe.',
     discardDraft: 'Entwurf verwerfen',
     draftNotSaved:
       'Dieser Browser kann Ihren Entwurf nicht speichern. Lassen Sie die Seite bis zum Abschluss offen.',
@@ -294,7 +310,13 @@ export const GERMAN: Texts = {
   },
   problems: {
     unreachable: 'Der Server antwortet nicht. Versuchen Sie es gleich noch einmal.',
+    lostResponse:
+      'Der Server hat die Änderung nicht bestätigt, aber sie kann wirksam geworden sein. Prüfen Sie das, bevor Sie sie wiederholen.',
     forbidden: 'Dafür fehlt Ihnen die Berechtigung.',
+    changed:
+      'Es wurde nichts geändert, weil sich der Stand seit dem Öffnen geändert hat. Sehen Sie ihn sich noch einmal an, und wiederholen Sie die Aktion bei Bedarf.',
+    upgrading: 'Das ist nicht möglich, solange die Server aktualisiert werden. Es wurde nichts geändert.',
+    suspended: 'Dieser Vorgang ist angehalten, daher wurde nichts geändert. Versuchen Sie es später erneut.',
     ended: 'Diese Aufgabe ist nicht mehr offen.',
     taken: 'Jemand anderes war schneller und hat diese Aufgabe.',
     busy: 'Eine andere Änderung dieser Aufgabe wird gerade geprüft. Versuchen Sie es gleich noch einmal.',
@@ -336,8 +358,6 @@ export const GERMAN: Texts = {
     noForm: 'Dieser Prozess braucht keine Eingaben.',
     unconfirmed:
       'Der Server hat den Start nicht bestätigt. Versuchen Sie es hier noch einmal: Der Prozess startet nicht doppelt.',
-    mayHaveStarted:
-      'Der Server hat den Start nicht bestätigt. Prüfen Sie, ob der Prozess gestartet ist, bevor Sie es noch einmal versuchen.',
     startedEarlier: (reference) =>
       `Ihr früherer Versuch hat den Prozess gestartet, mit den damaligen Eingaben. Referenz: ${reference}. Starten Sie nur erneut, wenn Sie einen zweiten möchten.`,
     lastUnconfirmed:

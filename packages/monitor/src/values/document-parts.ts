@@ -1,4 +1,5 @@
 /** Finds the references to documents in a JSON text, and leaves everything else as it is written. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { Data } from '../forms/schema.js';
 
 const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"(\s*:)?|[{}]/g;
@@ -74,13 +75,9 @@ export function previewOf(
 }
 
 function documentIn(json: string): Data | undefined {
-  try {
-    const document = JSON.parse(json) as Data;
-    return hasAddress(document) ? document : undefined;
-  } catch {
-    // The braces were inside a truncated string, so they do not enclose an object.
-    return undefined;
-  }
+  // Braces inside a truncated string enclose no object.
+  const document = (tryParseJson(json) ?? {}) as Data;
+  return hasAddress(document) ? document : undefined;
 }
 
 /**

@@ -19,7 +19,7 @@ let browser: MonitorBrowser;
 
 describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mouse alone', () => {
   beforeAll(async () => {
-    server = await startServer(['--ephemeral']);
+    server = await startServer(['--ephemeral'], { GREVY_REST_MASKEDVARIABLES: 'account' });
     shop = new Shop(server);
     await shop.deploy('shipping.bpmn', 'order.bpmn');
     browser = await MonitorBrowser.start(server.restAddress);
@@ -97,6 +97,7 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await retry();
     expect((await correction).postDataJSON()).toEqual({
       edits: [{ path: 'payee.zip', scopeKey: expect.any(String), value: '12345', expected: '999' }],
+      refreshCopies: true,
     });
     await page.getByText('Retrying pay.').waitFor();
     await page.close();
@@ -133,6 +134,47 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await page.close();
   });
 
+  it.each([
+    ['Edit…', 'Save', 'Variables saved.'],
+    ['Fix and retry…', 'Retry', 'Retrying pay.'],
+  ])('with %s, only in the row that was shown', async (opener, action, notice) => {
+    const [al, bo, cy] = ['Al', 'Bo', 'Cy'].map((name) => ({ name, account: `DE-${name}`, cur: 'EUR' }));
+    const id = `rows${action}`;
+    const mappings = 'in.to="=rows[2].account" in.cur="=rows[2].cur"';
+    const { page, dialog, preview, set, fix, retry } = await failed(
+      id,
+      mappings,
+      { rows: [al, bo, cy] },
+      'Closed',
+    );
+    const account = dialog.getByRole('textbox', { name: 'rows[2].account' });
+    const enter = async () => {
+      await account.fill('DE-new');
+      await account.locator('xpath=following::select[1]').selectOption('STRING');
+      await preview.getByText('Replaces rows[2].account').waitFor();
+    };
+    await page.getByRole('button', { name: opener }).first().click();
+    await enter();
+    await set(JSON.stringify({ rows: [bo, cy] }));
+    await dialog.getByRole('button', { name: action }).click();
+    await preview.getByText("'rows[2]' no longer has the expected value").waitFor();
+
+    await set(JSON.stringify({ rows: [{ ...al, cur: 'USD' }, bo] }));
+    await dialog.getByRole('textbox', { name: 'rows[2].cur' }).fill('CHF');
+    await preview.getByText('Replaces rows[2].cur').waitFor();
+    await dialog.getByRole('button', { name: action }).click();
+    await page.getByText(notice).waitFor();
+    if (action === 'Save') await fix().then(retry);
+    const paid = async () => (await shop.activate(id)).map(({ variables }) => variables.rows);
+    await expect.poll(paid).toEqual([
+      [
+        { ...al, cur: 'USD' },
+        { name: 'Bo', account: 'DE-new', cur: 'CHF' },
+      ],
+    ]);
+    await page.close();
+  });
+
   it('after its variables were edited and saved', async () => {
     const variables = { payee: { iban: 'old' } };
     const { page, dialog, preview, fix, retry } = await failed(
@@ -143,6 +185,7 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     );
     await page.getByRole('button', { name: 'Edit…' }).click();
     await dialog.getByLabel('payee.iban').fill('new');
+    await dialog.getByLabel('Also refresh the copies').uncheck();
     await preview.getByText("keeps the old value in its copy 'iban'").waitFor();
     await dialog.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Variables saved.').waitFor();

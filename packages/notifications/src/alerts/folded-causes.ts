@@ -22,12 +22,9 @@ export function foldCauses(
   causes: readonly Condition[],
   firingKeys: ReadonlySet<string | undefined>,
 ): readonly Condition[] {
-  const byElement = new Map<string, Condition[]>();
-  for (const cause of causes) {
-    const key = placeKey(cause.tenantId, cause.subject.processDefinitionId, cause.subject.elementId);
-    if (!byElement.has(key)) byElement.set(key, []);
-    byElement.get(key)?.push(cause);
-  }
+  const byElement = Map.groupBy(causes, ({ tenantId, subject }) =>
+    placeKey(tenantId, subject.processDefinitionId, subject.elementId),
+  );
   return [...byElement].flatMap(([key, ofElement]) => {
     if (ofElement.length <= MAX_CAUSES_PER_ELEMENT && !firingKeys.has(key)) return ofElement;
     const counts = ofElement.map(({ count }) => count).sort((one, other) => one - other);

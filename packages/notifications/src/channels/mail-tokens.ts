@@ -2,6 +2,7 @@
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { sendRequest } from '@grevy/runtime/outgoing';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { MAX_TOKEN_RESPONSE_BYTES, SEND_TIMEOUT_MS, TOKEN_EXPIRY_MARGIN_MS } from '../limits.js';
 import type { MailOAuth } from '../settings.js';
 import { oneLine } from './notice.js';
@@ -47,7 +48,13 @@ export class MailTokens {
     }).catch((cause: unknown) => {
       throw new Error(`The token endpoint ${url.origin} cannot be reached: ${messageOf(cause)}`, { cause });
     });
-    const { access_token: value, refresh_token, expires_in, error, error_description } = parsed(body);
+    const {
+      access_token: value,
+      refresh_token,
+      expires_in,
+      error,
+      error_description,
+    } = (tryParseJson(body.toString()) ?? {}) as TokenResponse;
     if (status !== 200 || typeof value !== 'string' || value === '') {
       if (error === 'invalid_grant') this.#rotated = undefined;
       const said = [`status ${status}`, error, error_description].filter((part) => typeof part === 'string');
@@ -69,12 +76,4 @@ export class MailTokens {
 
 export function withoutSecrets(text: string, secrets: readonly (string | undefined)[]): string {
   return secrets.reduce<string>((rest, secret) => (secret ? rest.replaceAll(secret, '***') : rest), text);
-}
-
-function parsed(body: Buffer): TokenResponse {
-  try {
-    return { ...(JSON.parse(body.toString()) as TokenResponse) };
-  } catch {
-    return {};
-  }
 }

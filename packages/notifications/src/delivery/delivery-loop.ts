@@ -3,6 +3,7 @@ import type { ExporterController } from '@grevy/exporter-api';
 import type { Runtime } from '@grevy/protocol';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { messageOf } from '@grevy/protocol/message-of';
+import { withTimeout } from '@grevy/runtime';
 import { requestedPauseMs } from '@grevy/runtime/outgoing';
 import type { Message } from '../channels/channel.js';
 import { CLOSE_GRACE_MS, FAILURE_BACKOFF, FAILURES_BEFORE_BLOCKED } from '../limits.js';
@@ -146,12 +147,7 @@ export class DeliveryLoop {
 
   async #sleep(delayMs: number): Promise<void> {
     if (this.#isStopping) return;
-    await new Promise<void>((resolve) => {
-      const timer = this.options.runtime.after(delayMs, resolve);
-      this.#wake = () => {
-        timer.cancel();
-        resolve();
-      };
-    });
+    const woken = new Promise<void>((resolve) => (this.#wake = resolve));
+    await withTimeout(woken, this.options.runtime, delayMs);
   }
 }

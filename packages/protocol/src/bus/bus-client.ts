@@ -86,11 +86,20 @@ export class BusClient implements CommandTarget {
     this.#commands = this.#outbox.queue<Request>(
       'commands',
       (writer, { id, command }, index) => {
-        const { epoch, isGatewayRejecting } = command;
+        const { epoch, isGatewayRejecting, tag, inquiresAfter } = command;
         this.#leaves(id);
-        const flags = epoch === undefined ? 0 : COMMAND.FOR_EPOCH;
-        writeEntry(writer, id, isGatewayRejecting === true ? flags | COMMAND.GATEWAY_IS_REJECTING : flags);
+        const flags =
+          (epoch === undefined ? 0 : COMMAND.FOR_EPOCH) |
+          (isGatewayRejecting === true ? COMMAND.GATEWAY_IS_REJECTING : 0) |
+          (tag === undefined ? 0 : COMMAND.TAGGED) |
+          (inquiresAfter === undefined ? 0 : COMMAND.INQUIRY);
+        writeEntry(writer, id, flags);
         if (epoch !== undefined) writer.writeUnsigned(epoch);
+        if (tag !== undefined) {
+          writer.writeUnsigned(tag.gatewayId);
+          writer.writeUnsigned(tag.number);
+        }
+        if (inquiresAfter !== undefined) writer.writeUnsigned(inquiresAfter);
         writeCommand(writer, command, index);
       },
       ({ id }, error) =>
@@ -138,18 +147,6 @@ export class BusClient implements CommandTarget {
         if (this.#streams.delete(id)) this.#streamChanges.push({ id });
       },
     };
-  }
-
-  /**
-   * Reports a partition's new leader. Open requests to older epochs fail with OUTCOME_UNKNOWN, because their leaders will no
-   * longer respond.
-   */
-  leaderIs(partitionId: number, epoch: number): void {
-    for (const [id, { command }] of this.#waiting.entries()) {
-      if (command.partitionId !== partitionId || command.epoch === undefined || command.epoch >= epoch)
-        continue;
-      this.#answered(id, outcomeUnknown(command));
-    }
   }
 
   /** Sends the queued items immediately instead of at the end of the event loop's turn. */
@@ -232,7 +229,7 @@ export class BusClient implements CommandTarget {
     this.#outbox.close();
     for (const { id, command } of this.#commands.takeUnsent()) this.#answered(id, notSent(command));
     for (const [id, { command, leftWith }] of this.#waiting.entries()) {
-      this.#answered(id, leftWith >= arrived ? notSent(command) : outcomeUnknown(command));
+      this.#answered(id, leftWith >= arrived ? notSent(command) : leaderLost(command.partitionId));
     }
     this.#streams.clear();
   }
@@ -273,7 +270,8 @@ function notSent({ partitionId }: AnyCommand): CommandOutcome {
   return { kind: 'failed', code: 'NOT_SENT', message: `Partition ${partitionId} cannot be reached` };
 }
 
-function outcomeUnknown({ partitionId }: AnyCommand): CommandOutcome {
+/** The outcome of a request whose leader, or whose channel to it, is gone. */
+export function leaderLost(partitionId: number): CommandOutcome {
   const message = `the leader of partition ${partitionId} was lost while it had the request`;
   return { kind: 'failed', code: 'OUTCOME_UNKNOWN', message };
 }

@@ -3,7 +3,8 @@
  *
  * Invariants:
  * 1. Every request gets a response, unless the client has forgotten it or has disconnected.
- * 2. Every push is acknowledged once. When the channel closes, the jobs in flight count as not taken.
+ * 2. Every push is acknowledged once. When the channel closes, the jobs in flight count as not taken, unless their gateway comes
+ * back and yields those itself that it has not got.
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
@@ -66,9 +67,11 @@ export class BusServer {
   /** The pairs of partition and job type whose announcement is queued for the end of this turn. */
   readonly #announced = new Set<string>();
   #lastPushId = 0;
+  /** Whether the client's streams have a `gatewayId`. */
+  #yieldsLostJobs = false;
 
   constructor(
-    channel: Channel,
+    private readonly channel: Channel,
     runtime: Pick<Runtime, 'defer'>,
     private readonly served: ServedPartitions,
   ) {
@@ -79,7 +82,7 @@ export class BusServer {
     });
     this.#answers = this.#outbox.queue<Answer>('answers', writeAnswer, ({ id }, error) => {
       // The response could not be encoded. The command may have taken effect, so its outcome is reported as unknown.
-      this.#answer(id, { kind: 'failed', code: 'OUTCOME_UNKNOWN', message: String(error) });
+      this.#answer(id, { kind: 'failed', code: 'OUTCOME_UNKNOWN', message: String(error), isFinal: true });
     });
     this.#pushedJobs = this.#outbox.queue<Push>(
       'pushed-jobs',
@@ -181,6 +184,7 @@ export class BusServer {
   }
 
   #openStream(streamId: number, spec: JobStreamSpec): void {
+    this.#yieldsLostJobs ||= spec.gatewayId !== undefined;
     const handle = this.served.openJobStream(spec, (job, answer) => {
       if (this.#outbox.isClosed) {
         answer(false);
@@ -202,15 +206,26 @@ export class BusServer {
     for (const stream of this.#streams.values()) stream.close();
     this.#streams.clear();
     for (const id of this.#requests.keys()) this.#forget(id);
-    for (const id of this.#pushes.ids()) this.#pushAnswered(id, false);
+    const answerAll = (isTaken: boolean): void => {
+      for (const id of this.#pushes.ids()) this.#pushAnswered(id, isTaken);
+    };
+    // A job in flight may have reached a worker although its acknowledgement was lost, and only the gateway knows that.
+    if (this.#yieldsLostJobs && this.channel.isReopened !== undefined)
+      void this.channel.isReopened.then(answerAll);
+    else answerAll(false);
   }
 }
 
 function readCommandEntry(reader: BatchReader, flags: number): CommandRequest {
-  const epoch = (flags & COMMAND.FOR_EPOCH) !== 0 ? reader.readUnsigned() : undefined;
-  const command = readCommand(reader);
-  const request = epoch === undefined ? command : { ...command, epoch };
-  return (flags & COMMAND.GATEWAY_IS_REJECTING) === 0 ? request : { ...request, isGatewayRejecting: true };
+  if (flags === 0) return readCommand(reader);
+  const epoch = (flags & COMMAND.FOR_EPOCH) === 0 ? undefined : reader.readUnsigned();
+  const tag =
+    (flags & COMMAND.TAGGED) === 0
+      ? undefined
+      : { gatewayId: reader.readUnsigned(), number: reader.readUnsigned() };
+  const inquiresAfter = (flags & COMMAND.INQUIRY) === 0 ? undefined : reader.readUnsigned();
+  const isGatewayRejecting = (flags & COMMAND.GATEWAY_IS_REJECTING) === 0 ? undefined : true;
+  return { ...readCommand(reader), epoch, tag, inquiresAfter, isGatewayRejecting };
 }
 
 function writeAnswer(writer: BatchWriter, { id, outcome }: Answer, index: number): void {

@@ -4,6 +4,7 @@ import type { ResponseRecord, Sender } from '../record.js';
 import type { RejectionType } from '../rejections.js';
 import type { CommandIntentOf, ValueOf, ValueType } from '../value-types.js';
 import type { Delivery } from './delivery.js';
+import type { RequestTag } from './request-tag.js';
 
 export interface PartitionTopology {
   readonly partitionId: number;
@@ -40,6 +41,12 @@ export interface Routing {
   readonly messagePartitionCount: number;
 }
 
+/** A broker that has announced an older feature level, or whose level is unknown because it has been down all along. */
+export interface UpgradeBlocker {
+  readonly nodeId: number;
+  readonly reason: 'OLDER' | 'UNHEARD';
+}
+
 export interface ClusterTopology {
   readonly clusterSize: number;
   /**
@@ -53,10 +60,12 @@ export interface ClusterTopology {
   /** The routing is undefined until partitions are added. Until then, every partition accepts every kind of command. */
   readonly routing?: Routing | undefined;
   /**
-   * The highest feature level that all brokers are known to support, during a rolling upgrade. It is undefined once all of them
-   * support the latest level.
+   * The cluster's feature level during a rolling upgrade, which is at least that of the previous release. It is undefined once a
+   * partition has stored the latest level, or all brokers have announced it.
    */
   readonly lowerFeatureLevel?: number | undefined;
+  /** The brokers that keep the cluster at `lowerFeatureLevel`. */
+  readonly upgradeBlockers?: readonly UpgradeBlocker[] | undefined;
   /**
    * A random ID that a broker outside a cluster keeps while it runs. It is needed because all such brokers report the same
    * address by default.
@@ -95,6 +104,13 @@ export interface CommandRequest<V extends ValueType = ValueType> {
    * supports it.
    */
   readonly delivery?: Delivery | undefined;
+  /** The name under which the log keeps the request, so that its outcome can be found after a failover. */
+  readonly tag?: RequestTag | undefined;
+  /**
+   * Makes the request an inquiry, which is never executed. The leader only responds with what became of the earlier request with
+   * the same tag, which was sent when the log had reached this position (ADR 120).
+   */
+  readonly inquiresAfter?: number | undefined;
 }
 
 /**
@@ -133,8 +149,8 @@ export type CommandOutcome =
       readonly code: CommandFailureCode;
       readonly message: string;
       /**
-       * Whether the gateway returns the failure to the client immediately, instead of waiting for capacity. It is set when a
-       * configured limit is reached.
+       * Whether another attempt would be in vain. The gateway then neither waits for capacity, which a configured limit denies,
+       * nor inquires again.
        */
       readonly isFinal?: true;
     };
@@ -172,6 +188,8 @@ export interface JobStreamSpec {
    * (ADR 28).
    */
   readonly isPollSubscription?: boolean | undefined;
+  /** The gateway that yields the jobs of this stream itself if they do not arrive. Only a cluster's gateways do that (ADR 120). */
+  readonly gatewayId?: number | undefined;
 }
 
 export interface PushedJob {

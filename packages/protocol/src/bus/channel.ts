@@ -15,4 +15,9 @@ export interface Channel {
    * @param listener receives how many of this side's `send` calls may have reached the other side, or undefined if all may have
    */
   onClosed(listener: (arrived?: number) => void): void;
+  /**
+   * Resolves to true when the other side has opened a new channel in place of this one, or to false when it counts as gone. Only a
+   * channel that a member of a cluster has accepted has this.
+   */
+  readonly isReopened?: Promise<boolean> | undefined;
 }

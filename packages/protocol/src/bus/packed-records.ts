@@ -1,6 +1,6 @@
 /** Represents commands and responses as records, so that the log's codec can encode them too. */
-import type { BatchReader } from '../codec/batch-reader.js';
-import type { BatchWriter } from '../codec/batch-writer.js';
+import { BatchReader } from '../codec/batch-reader.js';
+import { BatchWriter } from '../codec/batch-writer.js';
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { AnyRecord, RecordType, ResponseRecord } from '../record.js';
 import { decodeRecord, encodeRecord } from '../record-codec.js';
@@ -15,6 +15,7 @@ export type AnyCommand = Omit<CommandRequest, 'intent' | 'value'> & {
 
 /** The default list of tenants, which the codec does not need to write. */
 const DEFAULT_TENANTS: readonly string[] = [DEFAULT_TENANT_ID];
+const USUAL_RESPONSE_BYTES = 512;
 
 /**
  * Encodes a command as a record.
@@ -46,6 +47,17 @@ export function readCommand(reader: BatchReader): CommandRequest {
 
 export function writeResponse(writer: BatchWriter, response: ResponseRecord, index: number): void {
   encodeRecord(writer, recordOf('EVENT', response, index));
+}
+
+/** Encodes a response by itself, as the log stores one that equals none of its records. */
+export function encodeResponse(response: ResponseRecord): Uint8Array {
+  const writer = new BatchWriter(USUAL_RESPONSE_BYTES);
+  writeResponse(writer, response, 0);
+  return writer.bytes();
+}
+
+export function decodeResponse(bytes: Uint8Array): ResponseRecord {
+  return responseOf(decodeRecord(new BatchReader(bytes)));
 }
 
 export function responseOf({ valueType, intent, key, value }: AnyRecord): ResponseRecord {

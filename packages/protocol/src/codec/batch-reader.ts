@@ -60,11 +60,6 @@ export class BatchReader {
     return this.#buffer;
   }
 
-  /** Bytes read so far. */
-  get offset(): number {
-    return this.#offset;
-  }
-
   /** Whether everything is read. */
   get atEnd(): boolean {
     return this.#offset === this.#buffer.length;

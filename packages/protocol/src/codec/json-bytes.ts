@@ -78,14 +78,6 @@ export class JsonBytes {
     this.#length -= length;
   }
 
-  /** Repeats what was written between two offsets. */
-  repeat(start: number, end: number): void {
-    const length = end - start;
-    if (this.#length + length > this.#buffer.length) this.#grow(length);
-    this.#buffer.copyWithin(this.#length, start, end);
-    this.#length += length;
-  }
-
   /** Writes a safe integer in decimal. */
   writeInteger(value: number): void {
     if (this.#length + 3 * CHUNK_DIGITS > this.#buffer.length) this.#grow(3 * CHUNK_DIGITS);

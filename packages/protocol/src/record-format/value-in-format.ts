@@ -2,6 +2,7 @@
  * Converts record values to an older record format, for exporters that expect it. A converted value has exactly the fields and
  * enumeration names that exporters received when that format was the newest.
  */
+import { getOrCreate } from '../get-or-create.js';
 import type { AnyObjectSchema, FieldKind } from '../schema/description.js';
 import { fieldOfValue, generated } from '../schema/generated.js';
 import { forEachFormat, isNewerThan, type RecordFormat } from '../schema/since.js';
@@ -17,11 +18,11 @@ const CONVERTERS = forEachFormat(() => new Map<ValueType, Convert>());
 /** Converts a value to a format. Returns the same object if its schema has nothing newer than the format. */
 export function valueInFormat(format: RecordFormat, valueType: ValueType, value: object): object {
   const converters = CONVERTERS[format];
-  let convert = converters.get(valueType);
-  if (convert === undefined) {
-    convert = objectConverter(format, valueTypeDescription(valueType).value) ?? UNCHANGED;
-    converters.set(valueType, convert);
-  }
+  const convert = getOrCreate(
+    converters,
+    valueType,
+    () => objectConverter(format, valueTypeDescription(valueType).value) ?? UNCHANGED,
+  );
   return convert(value) as object;
 }
 

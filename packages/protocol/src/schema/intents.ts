@@ -40,3 +40,13 @@ export const event = (number: number, since: Since = SINCE_8_3): EventIntent => 
   bans: false,
   since,
 });
+
+/** The intents of an entity that clients create, update and delete, such as a user or a cluster variable. */
+export const changeIntents = {
+  CREATE: command(0),
+  CREATED: event(1),
+  UPDATE: command(2),
+  UPDATED: event(3),
+  DELETE: command(4),
+  DELETED: event(5),
+} as const;

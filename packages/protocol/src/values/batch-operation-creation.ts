@@ -10,6 +10,7 @@ import {
   STORED_ONLY_SINCE_1_1,
   STORED_ONLY_SINCE_1_4,
   STORED_ONLY_SINCE_1_5,
+  STORED_ONLY_SINCE_2_0,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -74,10 +75,12 @@ export const batchOperationCreation = object((field) => ({
   skipsListeners: field.boolean(false, STORED_ONLY_SINCE_1_1),
   /** Whether a deletion of process instances is an erasure, which also deletes their documents and messages (ADR 125). */
   isErasure: field.boolean(false, STORED_ONLY_SINCE_1_1),
-  /** This field and the next two are options of a migration, as in PROCESS_INSTANCE_MIGRATION. */
+  /** This field and the following ones are options of a migration, as in PROCESS_INSTANCE_MIGRATION. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
+  rejectsConflicts: field.boolean(false, STORED_ONLY_SINCE_2_0),
+  acceptedConflictIds: field.identifiers(STORED_ONLY_SINCE_2_0),
 }));
 export type BatchOperationCreationValue = Infer<typeof batchOperationCreation>;
 

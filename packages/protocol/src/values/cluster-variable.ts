@@ -1,6 +1,5 @@
 /** CLUSTER_VARIABLE (spec 30 §10): a named JSON value that the expressions of all processes, or of one tenant's, can read. */
 import { EMPTY_DOCUMENT, JSON_NULL } from '../json-text.js';
-import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_1_1 } from '../schema/since.js';
 
@@ -27,12 +26,3 @@ export const clusterVariable = object((field) => ({
    */
   namesForbiddenSecret: field.boolean(false, STORED_ONLY_SINCE_1_1),
 }));
-
-export const clusterVariableIntents = {
-  CREATE: command(0),
-  CREATED: event(1),
-  UPDATE: command(2),
-  UPDATED: event(3),
-  DELETE: command(4),
-  DELETED: event(5),
-} as const;

@@ -22,15 +22,6 @@ export const globalListener = object((field) => ({
 }));
 export type GlobalListenerValue = Infer<typeof globalListener>;
 
-export const globalListenerIntents = {
-  CREATE: command(0),
-  CREATED: event(1),
-  UPDATE: command(2),
-  UPDATED: event(3),
-  DELETE: command(4),
-  DELETED: event(5),
-} as const;
-
 /** The complete list of listeners from the configuration, which replaces the previously configured listeners. */
 export const globalListenerBatch = object((field) => ({ listeners: field.listOf(globalListener) }));
 

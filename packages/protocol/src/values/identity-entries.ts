@@ -10,6 +10,7 @@ import { object } from '../schema/object.js';
 import {
   STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_2_0,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
 import {
@@ -57,6 +58,13 @@ export type IdentityEntry = Infer<typeof identityEntry>;
  */
 export function qualifiedId(type: string, id: string): string {
   return `${type}:${id}`;
+}
+
+/** Returns the qualified IDs of the entities that a membership or an authorization refers to. */
+export function partiesOf({ type, value }: IdentityEntity): readonly string[] {
+  if (type === 'AUTHORIZATION') return [qualifiedId(value.ownerType, value.ownerId)];
+  if (type !== 'MEMBERSHIP') return [];
+  return [qualifiedId(value.containerType, value.containerId), qualifiedId(value.memberType, value.memberId)];
 }
 
 /** The resource type of the entries that record who has one of Grevy's predefined ("ready") roles (ADR 205). */
@@ -111,6 +119,8 @@ export const identitySetup = object((field) => ({
    * support it, because a leader of version 1.5 does not know that role.
    */
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
+  /** Whether the restore token stays unused, because a further APPLY command with more of the initial data needs it. */
+  keepsToken: field.boolean(false, STORED_ONLY_SINCE_2_0),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 
@@ -119,7 +129,7 @@ export const identitySetupIntents = {
   INITIALIZE: command(0),
   INITIALIZED: event(1),
   /**
-   * Applies the initial identity data from the settings. It carries all entries, not only the missing ones, so that the partition
+   * Applies the initial identity data from the settings. All entries are sent, not only the missing ones, so that the partition
    * can remember them and does not recreate one that is deleted later (ADR 145). Existing users are sent without a password hash.
    */
   APPLY: command(2, STORED_ONLY_SINCE_HARDENING),
@@ -135,13 +145,19 @@ export const identitySetupIntents = {
 export const identityQuery = object((field) => ({
   /**
    * Identifies the data's generation, which changes with each new leader and each deletion. A result of a different generation
-   * replaces the gateway's whole copy.
+   * replaces the gateway's whole copy, unless it has `deletedIds`.
    */
   generation: field.string(''),
   /** The key of the newest change that the gateway's copy of the identity data contains. */
   lastKey: field.key(NO_KEY),
   entries: field.listOf(identityEntry),
+  /**
+   * In a result, whether another page follows. In a query, whether the gateway can read `deletedIds`. That has no field of its own,
+   * because a leader of version 1.7 ignores this one, but could not decode a new one.
+   */
   hasMore: field.boolean(false),
+  /** The IDs of all entries that were deleted since the query's generation. The gateway removes them before it adds `entries`. */
+  deletedIds: field.identifiers(STORED_ONLY_SINCE_2_0),
 }));
 export type IdentityQueryValue = Infer<typeof identityQuery>;
 

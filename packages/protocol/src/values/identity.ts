@@ -1,9 +1,10 @@
 /** USER, GROUP, ROLE, TENANT, MAPPING_RULE and AUTHORIZATION (spec 32 §6). Only partition 1 has these records. */
 import { NO_KEY } from '../key.js';
 import type { Infer, Words } from '../schema/description.js';
-import { command, event } from '../schema/intents.js';
+import { changeIntents, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_2_0, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { expectedFields } from './expected-fields.js';
 
 export type ContainerType = 'GROUP' | 'ROLE' | 'TENANT';
 
@@ -14,15 +15,6 @@ export type OwnerType = 'USER' | 'CLIENT' | 'MAPPING_RULE' | 'GROUP' | 'ROLE';
 export const OWNER_TYPES = ['USER', 'CLIENT', 'MAPPING_RULE', 'GROUP', 'ROLE'] as const;
 /** The container types in stored order. Only append to this list. */
 export const CONTAINER_TYPES = ['GROUP', 'ROLE', 'TENANT'] as const;
-
-export const identityIntents = {
-  CREATE: command(0),
-  CREATED: event(1),
-  UPDATE: command(2),
-  UPDATED: event(3),
-  DELETE: command(4),
-  DELETED: event(5),
-} as const;
 
 export const user = object((field) => ({
   username: field.identifier(),
@@ -35,12 +27,15 @@ export const user = object((field) => ({
    * with the name would inherit these. The field is only set in CREATE (ADR 205).
    */
   usernameUse: field.enumeration(['NONE', 'TASKS', 'REQUESTS'], 'NONE', STORED_ONLY_SINCE_1_5),
+  /** In UPDATE, the fields among `name` and `email` whose stored value is removed if the command leaves them empty. */
+  clearedFields: field.identifiers(STORED_ONLY_SINCE_2_0),
+  expected: expectedFields(field),
 }));
 export type UserValue = Infer<typeof user>;
 export type UsernameUse = UserValue['usernameUse'];
 
 export const userIntents = {
-  ...identityIntents,
+  ...changeIntents,
   /** Creates the user as a member of the role `admin`, if that role has never had a member. */
   CREATE_INITIAL_ADMIN: command(6),
 } as const;
@@ -53,18 +48,28 @@ const containerFields = (field: Words) => ({
   entityType: field.enumeration(['UNSPECIFIED', ...OWNER_TYPES], 'UNSPECIFIED'),
   /** Whether the member is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false, STORED_ONLY_SINCE_8_9),
+  expected: expectedFields(field),
 });
 
 export const group = object((field) => ({ groupId: field.identifier(), ...containerFields(field) }));
 export const role = object((field) => ({ roleId: field.identifier(), ...containerFields(field) }));
-export const tenant = object((field) => ({ tenantId: field.identifier(), ...containerFields(field) }));
+export const tenant = object((field) => ({
+  tenantId: field.identifier(),
+  ...containerFields(field),
+  /**
+   * Whether a former tenant has left data under this ID, which the members of a new one would get. It is `POSSIBLE` if the gateway
+   * could not search, or if the data may have been written without a tenant. The field is only set in CREATE.
+   */
+  formerUse: field.enumeration(['NONE', 'POSSIBLE', 'CERTAIN'], 'NONE', STORED_ONLY_SINCE_2_0),
+}));
 export type GroupValue = Infer<typeof group>;
 export type RoleValue = Infer<typeof role>;
 export type TenantValue = Infer<typeof tenant>;
+export type FormerUse = TenantValue['formerUse'];
 export type ContainerValue = GroupValue | RoleValue | TenantValue;
 
 export const containerIntents = {
-  ...identityIntents,
+  ...changeIntents,
   ADD_ENTITY: command(6),
   ENTITY_ADDED: event(7),
   REMOVE_ENTITY: command(8),
@@ -92,6 +97,7 @@ export const mappingRule = object((field) => ({
   name: field.string(''),
   claimName: field.string(''),
   claimValue: field.string(''),
+  expected: expectedFields(field),
 }));
 export type MappingRuleValue = Infer<typeof mappingRule>;
 
@@ -107,5 +113,6 @@ export const authorization = object((field) => ({
   permissionTypes: field.identifiers(),
   /** Whether the owner is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false, STORED_ONLY_SINCE_8_9),
+  expected: expectedFields(field),
 }));
 export type AuthorizationValue = Infer<typeof authorization>;

@@ -4,6 +4,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { expectedFields } from './expected-fields.js';
 
 /**
  * The partition that makes all policy changes and grants all permits, so that the other partitions receive both in the same
@@ -35,6 +36,7 @@ export const jobPolicy = object((field) => ({
    * activating jobs carry this key to show which limit they count against.
    */
   limitKey: field.key(NO_KEY),
+  expected: expectedFields(field),
 }));
 export type JobPolicyValue = Infer<typeof jobPolicy>;
 

@@ -7,6 +7,7 @@ import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SHOWN_SINCE_8_9, SINCE_8_10, SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { adHocActivation } from './ad-hoc-sub-process-instruction.js';
+import { expectedFields } from './expected-fields.js';
 import { secretPlace } from './secret-place.js';
 import { givenAttributes, userTaskAttributes, type GivenUserTaskAttributes } from './user-task.js';
 
@@ -99,6 +100,7 @@ export const job = object((field) => ({
    * 106).
    */
   businessId: field.identifier('', SINCE_8_10),
+  expected: expectedFields(field),
 }));
 export type JobValue = Infer<typeof job>;
 

@@ -10,6 +10,7 @@ import {
   STORED_ONLY_SINCE_1_5,
   STORED_ONLY_SINCE_1_6,
   STORED_ONLY_SINCE_1_7,
+  STORED_ONLY_SINCE_2_0,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
@@ -131,6 +132,8 @@ export const TOKEN_CONFLICTS = [
   'REPEATED_STEP',
   'SKIPPED_STEP',
   'TOO_LARGE',
+  'LOST_COMPENSATION',
+  'NEW_COMPENSATION',
 ] as const;
 
 /** Reports a conflict between an instance's tokens and the new definition. All element IDs refer to the new definition. */
@@ -138,12 +141,14 @@ export const tokenConflict = object((field) => ({
   kind: field.enumeration(TOKEN_CONFLICTS),
   /**
    * The element that the conflict concerns. Depending on `kind`, it is a join that can never fire, the position of one of two
-   * tokens that will never be joined, a step that would be repeated or skipped, or a process that is too large to check.
+   * tokens that will never be joined, a step that would be repeated or skipped, a process that is too large to check, or a
+   * completed activity that would not be compensated.
    */
   elementId: field.identifier(''),
   /**
    * For a join that can never fire: the last element of the branch that will get no token. For two tokens that will never be
-   * joined: the element that has the second token.
+   * joined: the element that has the second token. For a lost compensation: its boundary event in the old definition. For a new
+   * one: its handler.
    */
   otherElementId: field.identifier(''),
   /**
@@ -157,6 +162,8 @@ export const tokenConflict = object((field) => ({
    */
   activateIds: field.identifiers(),
   terminateIds: field.identifiers(),
+  /** For a lost compensation: the boundary event that has probably replaced the old one, if there is such an event. */
+  suggestedElementId: field.identifier('', STORED_ONLY_SINCE_2_0),
 }));
 export type TokenConflictValue = Infer<typeof tokenConflict>;
 
@@ -190,9 +197,6 @@ export const formerProcess = object((field) => ({
   leftMs: field.long(0),
 }));
 
-/** The end of the rejection message for a migration whose `fingerprint` is outdated. */
-export const MOVED_SINCE_DRY_RUN = 'it has moved on since its dry run.';
-
 export const processInstanceMigration = object((field) => ({
   processInstanceKey: field.key(),
   targetProcessDefinitionKey: field.key(NO_KEY),
@@ -204,12 +208,13 @@ export const processInstanceMigration = object((field) => ({
   mapsEqualIds: field.boolean(false, SINCE_8_9),
   /** Grevy's own option: the mapped catch events that are subscribed again, as the new definition declares them. */
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** Whether the sender asks for `changedEvents`. That list is optional, because an older gateway cannot read it. */
+  /** Whether the sender asks for `changedEvents`. A gateway of 1.7 chooses the status of its response by that list. */
   reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
   /** The catch events that keep their old trigger. It is set in MIGRATED and CHECKED. */
   changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
   /** Grevy's own option: the elements of the new definition whose jobs are created again if their declaration has changed. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
+  /** This flag and `changedJobs` have no effect any more, and remain so that stored records can be read. */
   reportsChangedJobs: field.boolean(false, STORED_ONLY_SINCE_1_1),
   changedJobs: field.listOf(changedJob, STORED_ONLY_SINCE_1_1),
   /**
@@ -227,7 +232,7 @@ export const processInstanceMigration = object((field) => ({
   reportsKeptProperties: field.boolean(false, STORED_ONLY_SINCE_1_5),
   /**
    * The model properties for which the migrated instance keeps the old definition's value. The field is set in MIGRATED and
-   * CHECKED. It also covers the entries of `changedEvents` and `changedJobs`, which remain for older gateways.
+   * CHECKED.
    */
   keptProperties: field.listOf(keptProperty, STORED_ONLY_SINCE_1_5),
   /**
@@ -253,18 +258,16 @@ export const processInstanceMigration = object((field) => ({
   reportsImmediateEvents: field.boolean(false, STORED_ONLY_SINCE_1_7),
   /** The catch events that trigger right after the migration. It is set in MIGRATED and CHECKED. */
   immediateEvents: field.listOf(immediateEvent, STORED_ONLY_SINCE_1_7),
+  /** Whether `tokenConflicts` also has the conflicts of compensations, whose kinds need feature level 13. */
+  reportsCompensations: field.boolean(false, STORED_ONLY_SINCE_2_0),
+  /** Grevy's own option: a harmful conflict rejects the migration, unless `acceptedConflictIds` names it (spec 30 §8.11). */
+  rejectsConflicts: field.boolean(false, STORED_ONLY_SINCE_2_0),
+  acceptedConflictIds: field.identifiers(STORED_ONLY_SINCE_2_0),
 }));
 export type ProcessInstanceMigrationValue = Infer<typeof processInstanceMigration>;
 export type MigrationReport = Pick<
   ProcessInstanceMigrationValue,
-  | 'changedEvents'
-  | 'changedJobs'
-  | 'keptProperties'
-  | 'reportsKeptProperties'
-  | 'tokenConflicts'
-  | 'reportsTokenConflicts'
-  | 'fingerprint'
-  | 'immediateEvents'
+  'keptProperties' | 'tokenConflicts' | 'fingerprint' | 'immediateEvents'
 >;
 
 export const processInstanceMigrationIntents = {

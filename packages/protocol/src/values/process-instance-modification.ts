@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_2_0 } from '../schema/since.js';
 
 /** An element instance to terminate, or all active instances of an element (spec 30 §9). */
 export const terminateInstruction = object((field) => ({
@@ -59,6 +59,8 @@ export const processInstanceModification = object(
      * The requested moves. MODIFIED repeats them, and also lists their expansion among its terminate and activate instructions.
      */
     moveInstructions: field.listOf(moveInstruction, SINCE_8_9),
+    /** If this key is set, the command is rejected rather than move an element instance with a higher key, which is newer. */
+    maxSourceKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_0),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );

@@ -7,8 +7,9 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_7 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_7, STORED_ONLY_SINCE_2_0 } from '../schema/since.js';
 import { taskCompletion } from './user-task-actor.js';
+import { userTaskAttributes } from './user-task.js';
 
 /** The points from which an instance can be restarted. Their indexes are stored, so only append to this list. */
 export const RESTART_POINTS = ['BEGINNING', 'CANCELLATION'] as const;
@@ -30,6 +31,13 @@ const restoredSubscription = object((field) => ({
   elementId: field.identifier(),
   messageName: field.string(''),
   correlationKey: field.string(''),
+}));
+
+/** A timer as it was when the original instance was canceled. */
+const restoredTimer = object((field) => ({
+  elementId: field.identifier(),
+  dueDate: field.long(),
+  repetitions: field.int(),
 }));
 
 export const restoredElement = object((field) => ({
@@ -57,9 +65,19 @@ export const restoredElement = object((field) => ({
    * variable triggers a conditional event.
    */
   hasEvaluatedConditions: field.boolean(false),
-  /** The assignee of a restored native user task. If it is empty, the task is assigned as its model says. */
+  /** The assignee of a restored native user task. Only gateways of 1.7 set it; later ones set `tasks`. */
   assignee: field.identifier(''),
   completions: field.listOf(taskCompletion),
+  timers: field.listOf(restoredTimer, STORED_ONLY_SINCE_2_0),
+  /**
+   * The attributes of the element's user task, of which those that `keptAttributes` does not name come from the model. It is a list
+   * of at most one, because a default object that has passed between threads would count as set, and so need level 13.
+   */
+  tasks: field.listOf(userTaskAttributes, STORED_ONLY_SINCE_2_0),
+  keptAttributes: field.identifiers(STORED_ONLY_SINCE_2_0),
+  /** Whether the element's own job gets `jobPriority` instead of the priority in the model. */
+  keepsJobPriority: field.boolean(false, STORED_ONLY_SINCE_2_0),
+  jobPriority: field.int(0, STORED_ONLY_SINCE_2_0),
 }));
 export type RestoredElement = Infer<typeof restoredElement>;
 
@@ -95,7 +113,12 @@ const restoredProgress = object((field) => ({
 }));
 
 /** The reasons why another instance can prevent a restart. Their indexes are stored, so only append to this list. */
-const RESTART_CONFLICTS = ['NONE', 'BUSINESS_ID_TAKEN', 'ALREADY_RESTARTED'] as const;
+const RESTART_CONFLICTS = [
+  'NONE',
+  'BUSINESS_ID_TAKEN',
+  'ALREADY_RESTARTED',
+  'CORRELATION_KEY_TAKEN',
+] as const;
 
 export const restartInstruction = object((field) => ({
   sourceKey: field.key(NO_KEY),
@@ -118,6 +141,8 @@ export const restartInstruction = object((field) => ({
   /** Whether the sender wants a response with `conflict` and the other instance's key, instead of a rejection message. */
   reportsConflict: field.boolean(false, STORED_ONLY_SINCE_1_7),
   conflict: field.enumeration(RESTART_CONFLICTS, 'NONE', STORED_ONLY_SINCE_1_7),
+  /** The correlation key of the message that started the original instance. The new instance takes the lock on that key. */
+  correlationKey: field.identifier('', STORED_ONLY_SINCE_2_0),
 }));
 export type RestartInstruction = Infer<typeof restartInstruction>;
 
@@ -145,6 +170,9 @@ export const processInstanceRestart = object((field) => ({
   restoredProgress: field.listOf(restoredProgress, STORED_ONLY_SINCE_1_7),
   restoredActivities: field.listOf(restoredActivity, STORED_ONLY_SINCE_1_7),
   notice: field.string('', STORED_ONLY_SINCE_1_7),
+  /** This field and the next are set in LOCK_RESTORED. */
+  bpmnProcessId: field.identifier('', STORED_ONLY_SINCE_2_0),
+  correlationKey: field.identifier('', STORED_ONLY_SINCE_2_0),
 }));
 
 export const processInstanceRestartIntents = {
@@ -159,4 +187,6 @@ export const processInstanceRestartIntents = {
   ELEMENT_RESTORED: event(1),
   /** A dry run has succeeded. */
   CHECKED: event(2),
+  /** The new instance holds the correlation key of the message that started its source. */
+  LOCK_RESTORED: event(3, STORED_ONLY_SINCE_2_0),
 } as const;

@@ -5,7 +5,7 @@
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_2_0, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { OWNER_TYPES } from './identity.js';
 
 /** The kinds of scopes for which a ready role can be granted. Their indexes are stored, so only append to this list. */
@@ -25,6 +25,8 @@ export const readyRole = object((field) => ({
   scopes: field.listOf(scope),
   /** Whether the owner is managed outside Grevy, so that it need not exist in the identity data. */
   isExternal: field.boolean(false),
+  /** Unless this list is empty, a REVOKE that would remove any other scope is rejected. */
+  confirmedScopes: field.listOf(scope, STORED_ONLY_SINCE_2_0),
 }));
 export type ReadyRoleValue = Infer<typeof readyRole>;
 

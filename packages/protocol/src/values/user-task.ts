@@ -6,6 +6,7 @@ import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
+import { expectedFields } from './expected-fields.js';
 
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
 
@@ -79,6 +80,7 @@ export const userTask = object((field) => ({
    */
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),
+  expected: expectedFields(field),
 }));
 export type UserTaskValue = Infer<typeof userTask>;
 
@@ -147,3 +149,22 @@ export function epochMsOfTaskDate(date: string): number | null {
   );
   return Number.isNaN(epochMs) ? null : epochMs;
 }
+
+/** The state that the REST API shows for a user task after each event. CORRECTED leaves the state unchanged. */
+export const USER_TASK_STATE_AFTER = {
+  CREATING: 'CREATING',
+  CREATED: 'CREATED',
+  ASSIGNING: 'ASSIGNING',
+  CLAIMING: 'ASSIGNING',
+  ASSIGNED: 'CREATED',
+  ASSIGNMENT_DENIED: 'CREATED',
+  UPDATING: 'UPDATING',
+  UPDATED: 'CREATED',
+  UPDATE_DENIED: 'CREATED',
+  COMPLETING: 'COMPLETING',
+  COMPLETED: 'COMPLETED',
+  COMPLETION_DENIED: 'CREATED',
+  CANCELING: 'CANCELING',
+  CANCELED: 'CANCELED',
+  MIGRATED: 'CREATED',
+} as const;

@@ -27,10 +27,7 @@ const variableEdit = object((field) => ({
   /** The value that must currently be stored at the path, or `NO_JSON` to skip this check. */
   expected: field.jsonText(NO_JSON),
   scopeKey: field.key(NO_KEY),
-  /**
-   * Whether the edit only checks `expected` and changes nothing. A 1.6 leader ignores this flag and writes `value`, so `value` is
-   * set to `expected`.
-   */
+  /** Whether the edit only checks `expected` and changes nothing. */
   comparesOnly: field.boolean(false, STORED_ONLY_SINCE_1_7),
 }));
 export type VariableEdit = Infer<typeof variableEdit>;

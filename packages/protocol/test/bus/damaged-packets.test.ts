@@ -1,5 +1,5 @@
 // Packets that were damaged on their way, or come from a program that is none of ours.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { BusClient } from '../../src/bus/bus-client.js';
@@ -138,7 +138,7 @@ propertyTest(
       fc.constantFrom(...server).map((bytes) => ({ to: 'client' as const, bytes })),
     );
 
-    fc.assert(
+    await fc.assert(
       fc.property(packet, damage, ({ to, bytes }, { kind, at, byte, length, madeUp }) => {
         const { deliver } = sides();
         const changed = bytes.slice();

@@ -1,12 +1,12 @@
 /** Values by number, which leave nothing behind when they go. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PassingValues } from '../../src/index.js';
 
 describe('values that come and go', () => {
-  it('given any additions and removals, then it holds what a map would hold, in the same order', () => {
+  it('given any additions and removals, then it holds what a map would hold, in the same order', async () => {
     const steps = fc.array(fc.record({ adds: fc.boolean(), id: fc.integer({ min: 0, max: 20 }) }));
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (all) => {
         const values = new PassingValues<string>();
         const expected = new Map<number, string>();

@@ -1,5 +1,5 @@
 // Both sides of a remote bus, with a channel between them that ends when told to.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import type { CommandOutcome, CommandRequest, PushedJob, Respond } from '../../src/bus/bus.js';
@@ -99,9 +99,9 @@ const arbitraryCommand = arbitraryRecord.map(
     }) as CommandRequest,
 );
 
-it.each([{}, { epoch: 3 }])('tells the partition that the gateway is rejecting, with %o', (leader) => {
+it.each([{}, { epoch: 3 }])('tells the partition that the gateway is rejecting, with %o', async (leader) => {
   const bus = connected();
-  const [command] = fc.sample(arbitraryCommand, { numRuns: 1, seed: 1 });
+  const [command] = await fc.sample(arbitraryCommand, { numRuns: 1, seed: 1 });
   bus.client.submit({ ...command, ...leader, isGatewayRejecting: true }, () => undefined);
   bus.settle();
   expect(bus.received[0].command).toEqual({ ...command, ...leader, isGatewayRejecting: true });
@@ -116,8 +116,8 @@ const outcomes: readonly CommandOutcome[] = [
 propertyTest(
   'given any commands, then they arrive as they were sent, and the answers as they were given',
   { quick: 10, full: 100 },
-  (numRuns) => {
-    fc.assert(
+  async (numRuns) => {
+    await fc.assert(
       fc.property(fc.array(arbitraryCommand, { minLength: 1, maxLength: 20 }), (commands) => {
         const bus = connected();
         const answers: CommandOutcome[] = [];

@@ -10,6 +10,7 @@ import { MaskedNames } from '../masking/masked-names.js';
 import { InstanceMasks } from '../masking/instance-masks.js';
 import { NO_VALUES } from '../masking/masked-values.js';
 import { keyOf } from '../queries/result-rows.js';
+import { rowsOfText } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { inSnapshot } from '../storage/transaction.js';
 import type { FeedStep } from './change-feed.js';
@@ -230,10 +231,5 @@ function selectOf({
 
 /** Parses the rows of a `RowBatch` of the kind `text`. */
 export function parseRows(table: ExportedTable, json: string): ExportedRow[] {
-  const columns = Object.keys(EXPORTED_TABLES[table].columns);
-  return (JSON.parse(json) as ExportedValue[][]).map((values) => {
-    const row: ExportedRow = {};
-    columns.forEach((column, index) => (row[column] = values[index] ?? null));
-    return row;
-  });
+  return rowsOfText<ExportedRow>(EXPORTED_TABLES[table].columns, json);
 }

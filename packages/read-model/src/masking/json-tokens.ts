@@ -1,4 +1,5 @@
 /** Reads and replaces the parts of a JSON text without parsing it, because the text may be cut off and its numbers must stay exact. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 
 /** Matches a number or a JSON string, which may be truncated or may be the name of a property. */
 const JSON_TOKEN = /"([^"\\]*(?:\\.[^"\\]*)*)"?(\s*:)?|-?\d[\d.eE+-]*/g;
@@ -79,10 +80,6 @@ export function splitAtFields(
 }
 
 export function unescaped(escaped: string): string {
-  try {
-    return JSON.parse(`"${escaped}"`) as string;
-  } catch {
-    // The string was truncated in the middle of an escape sequence, so it is returned as it is.
-    return escaped;
-  }
+  // A string that was truncated in the middle of an escape sequence is returned as it is.
+  return (tryParseJson(`"${escaped}"`) as string | undefined) ?? escaped;
 }

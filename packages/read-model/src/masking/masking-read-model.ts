@@ -7,8 +7,7 @@
 import type { RowOf, WholeRowOf } from '@grevy/api';
 import { type Access, withAllPermissions, withoutMasks } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';
-import type { Queries } from '../queries/queries.js';
-import { QUERY_DEFINITIONS } from '../queries/run-query.js';
+import { type Queries, QUERY_DEFINITIONS } from '../queries/queries.js';
 import type { EntityKind, Page, Query, Row } from '../query.js';
 import type { ReadModel } from '../read-model.js';
 import { assembleResult } from '../result-size.js';

@@ -1,5 +1,5 @@
 /** Finds any of many strings in a text. Messages shorten long values, so the beginning of a long string is found too. */
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import {
   MASKED_PREFIX_LENGTH,
   MAX_MASKED_WORD_LENGTH,

@@ -1,8 +1,7 @@
 /** Answers a query from several read models, in the way that its definition merges them. */
 import type { Access } from '@grevy/protocol';
-import type { Queries } from '../queries/queries.js';
+import { type Queries, QUERY_DEFINITIONS } from '../queries/queries.js';
 import type { QueryDefinition, QueryShards } from '../queries/query-definition.js';
-import { QUERY_DEFINITIONS } from '../queries/run-query.js';
 import { assembleResult, type CountPart } from '../result-size.js';
 import type { Shard, Shards } from './shards.js';
 

@@ -1,4 +1,5 @@
 /** Collects SQL statements that are run in the same transaction as the rows are written. */
+import { getOrCreate } from '@grevy/protocol';
 import { CHARACTERS_PER_ROW } from '../limits.js';
 import type { Database, SqlValue, Statement } from '../storage/sqlite.js';
 
@@ -32,11 +33,7 @@ export class PendingStatements {
    * @param sql one of a small set of texts, because each text stays prepared
    */
   prepared<Row = unknown>(sql: string): Statement<Row> {
-    let statement = this.#prepared.get(sql);
-    if (statement === undefined) {
-      statement = this.database.prepare(sql);
-      this.#prepared.set(sql, statement);
-    }
+    const statement = getOrCreate(this.#prepared, sql, () => this.database.prepare(sql));
     // The cast is safe, because the same SQL text always selects the same columns.
     return statement as Statement<Row>;
   }

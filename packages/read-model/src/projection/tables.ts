@@ -1,187 +1,143 @@
 /** All tables that the records of one partition change. */
 import type { Key } from '@grevy/protocol';
 import { NotedChanges } from '../change-feed/changed-keys.js';
-import { AUDIT_LOG_TABLE, type AuditRow } from '../entities/audit-logs/row.js';
+import { AUDIT_LOG_TABLE } from '../entities/audit-logs/row.js';
 import { DeadlockProjection } from '../entities/deadlocks/projection.js';
-import { ELEMENT_INSTANCES_TABLE, type ElementInstanceRow } from '../entities/element-instances/row.js';
+import { ELEMENT_INSTANCES_TABLE } from '../entities/element-instances/row.js';
 import {
   CONDITIONAL_SUBSCRIPTIONS_TABLE,
-  type ConditionalSubscriptionRow,
   SIGNAL_SUBSCRIPTIONS_TABLE,
-  type SignalSubscriptionRow,
-  type TimerRow,
   TIMERS_TABLE,
 } from '../entities/event-subscriptions/row.js';
 import { IncidentNotifications } from '../entities/incidents/new-incidents.js';
-import { type IncidentRow, INCIDENTS_TABLE } from '../entities/incidents/row.js';
+import { INCIDENTS_TABLE } from '../entities/incidents/row.js';
 import { JobActivations } from '../entities/jobs/job-activations.js';
-import { type JobRow, JOBS_TABLE } from '../entities/jobs/row.js';
-import {
-  MESSAGE_SUBSCRIPTIONS_TABLE,
-  type MessageSubscriptionRow,
-} from '../entities/message-subscriptions/row.js';
-import { type MessageRow, MESSAGES_TABLE } from '../entities/messages/row.js';
+import { JOBS_TABLE } from '../entities/jobs/row.js';
+import { MESSAGE_SUBSCRIPTIONS_TABLE } from '../entities/message-subscriptions/row.js';
+import { MESSAGES_TABLE } from '../entities/messages/row.js';
 import type { ElementRow } from '../entities/process-definitions/row.js';
 import { FinishedCounts } from '../entities/process-instances/finished-counts.js';
-import { PROCESS_INSTANCES_TABLE, type ProcessInstanceRow } from '../entities/process-instances/row.js';
+import { PROCESS_INSTANCES_TABLE } from '../entities/process-instances/row.js';
 import { StartOrder } from '../entities/process-instances/start-order.js';
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
-import { USER_TASKS_TABLE, type UserTaskRow } from '../entities/user-tasks/row.js';
+import { USER_TASKS_TABLE } from '../entities/user-tasks/row.js';
 import { CurrentBlock } from '../entities/variables/current-block.js';
 import { type VariableRow, VARIABLES_TABLE } from '../entities/variables/row.js';
 import { StoredLists } from '../entities/variables/stored-lists.js';
 import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS, MAX_CACHED_VALUE_LENGTH } from '../limits.js';
 import { CounterTable } from '../storage/counter-table.js';
 import { Dictionary } from '../storage/dictionary.js';
-import { RowTable } from '../storage/row-table.js';
-import type { Database, SqlValue, Statement } from '../storage/sqlite.js';
+import { RowTable, type StoredRow, type TableDescription } from '../storage/row-table.js';
+import type { Database, SqlValue } from '../storage/sqlite.js';
 import { Changes } from './changes.js';
 import { PendingStatements } from './pending-statements.js';
 
-export class Tables {
-  readonly processInstances: RowTable<ProcessInstanceRow>;
-  readonly elementInstances;
-  readonly variables;
-  readonly incidents;
-  readonly jobs;
-  readonly userTasks;
-  readonly timers;
-  readonly signalSubscriptions;
-  readonly conditionalSubscriptions;
-  readonly messageSubscriptions;
-  readonly messages;
-  readonly auditLog;
-  readonly takenFlows;
-  readonly jobActivations;
+/** A table or counter that buffers its changes in memory. */
+interface Buffered {
+  write(): void;
+  written(cachedRows: number): void;
+}
+
+/** The means to add tables. They are in a base class, so that they exist before the fields of `Tables` use them. */
+class TableList {
+  /** The buffered tables, in the order in which they are added and written to the database. */
+  protected readonly buffered: Buffered[] = [];
+
+  constructor(
+    readonly database: Database,
+    protected readonly partitionId: number,
+    protected readonly block = new CurrentBlock(database),
+  ) {}
+
+  protected add<Table extends Buffered>(table: Table): Table {
+    this.buffered.push(table);
+    return table;
+  }
+
+  protected rows<Row extends StoredRow<Row> & { readonly key: number }>(
+    description: TableDescription<Row>,
+  ): RowTable<Row> {
+    return this.add(new RowTable(this.database, description, this.partitionId));
+  }
+
+  protected counters<Id extends readonly SqlValue[]>(
+    name: string,
+    columns: { readonly [Index in keyof Id]: string },
+  ): CounterTable<Id> {
+    return this.add(new CounterTable<Id>(this.database, name, columns));
+  }
+}
+
+export class Tables extends TableList {
+  readonly processInstances = this.rows(PROCESS_INSTANCES_TABLE);
+  readonly elementInstances = this.rows(ELEMENT_INSTANCES_TABLE);
+  readonly variables = this.rows({
+    ...VARIABLES_TABLE,
+    // A variable leaves the cache if its value is long or its process instance has ended. Ended instances leave the cache first,
+    // so `isCached` is enough to tell whether the instance has ended.
+    isFinished: ({ instance, value }: VariableRow): boolean =>
+      value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance),
+  });
+  readonly incidents = this.rows(INCIDENTS_TABLE);
+  readonly jobs = this.rows(JOBS_TABLE);
+  readonly userTasks = this.rows(USER_TASKS_TABLE);
+  readonly timers = this.rows(TIMERS_TABLE);
+  readonly signalSubscriptions = this.rows(SIGNAL_SUBSCRIPTIONS_TABLE);
+  readonly conditionalSubscriptions = this.rows(CONDITIONAL_SUBSCRIPTIONS_TABLE);
+  readonly messageSubscriptions = this.rows(MESSAGE_SUBSCRIPTIONS_TABLE);
+  readonly messages = this.rows(MESSAGES_TABLE);
+  readonly auditLog = this.rows(AUDIT_LOG_TABLE);
+  readonly takenFlows = this.add(new TakenFlows(this.database, this.partitionId));
+  readonly jobActivations = this.add(new JobActivations(this.database));
   /** Counts process instances by definition and state. Running instances with an incident have the state `WITH_INCIDENT`. */
-  readonly instanceCounts;
+  readonly instanceCounts = this.counters<[number, number]>('instanceCounts', ['definition', 'state']);
   /** Counts element instances by element and state. Multi-instance bodies are not counted. */
-  readonly elementCounts;
-  readonly durationCounts;
-  readonly hourlyCounts;
-  readonly incidentCounts;
-  readonly usageCounts;
-  readonly finishedCounts;
-  readonly processes;
-  readonly elements;
-  readonly names;
-  readonly actors;
-  readonly joins: JoinModels;
-  readonly deadlocks: DeadlockProjection;
-  readonly statements: PendingStatements;
-  readonly lists: StoredLists;
+  readonly elementCounts = this.counters<[number, number]>('elementCounts', ['element', 'state']);
+  readonly durationCounts = this.counters<[number, number]>('durationCounts', ['element', 'bucket']);
+  readonly hourlyCounts = this.counters<[number, number, number]>('hourlyCounts', [
+    'definition',
+    'hour',
+    'measure',
+  ]);
+  readonly incidentCounts = this.counters<[number, number]>('incidentCounts', ['definition', 'hour']);
+  readonly usageCounts = this.counters<[string, number, number]>('usageCounts', ['tenantId', 'hour', 'kind']);
+  readonly finishedCounts = this.add(new FinishedCounts(this.database));
+  readonly processes = new Dictionary<[string, string]>(
+    this.database,
+    'processes',
+    ['processId', 'tenantId'],
+    MAX_CACHED_DEFINITIONS,
+  );
+  readonly elements = new Dictionary<[number, string]>(
+    this.database,
+    'elements',
+    ['definition', 'elementId'],
+    MAX_CACHED_ROWS,
+    { table: 'definitions', column: 'definition' },
+  );
+  readonly names = new Dictionary<[string]>(this.database, 'names', ['name'], MAX_CACHED_ROWS);
+  readonly actors = new Dictionary<[number, string]>(
+    this.database,
+    'actors',
+    ['kind', 'name'],
+    MAX_CACHED_ROWS,
+  );
+  readonly joins = new JoinModels(this.database);
   readonly changes = new Changes();
+  readonly deadlocks: DeadlockProjection = this.add(new DeadlockProjection(this));
+  readonly statements = this.add(new PendingStatements(this.database));
+  readonly lists = new StoredLists(this.statements);
   readonly noted = new NotedChanges();
   readonly incidentNotifications = new IncidentNotifications();
-  readonly startOrder: StartOrder;
+  readonly startOrder = new StartOrder(this.database, this.partitionId);
   /** The approximate number of rows that have been written to the database so far. */
   writtenRows = 0;
   /** By table, the key at which the cleanup continues to check for expired rows. */
   readonly nextCheckedKeys = new Map<string, readonly SqlValue[]>();
-  /** The tables and counters that buffer changes in memory, in the order in which they are written to the database. */
-  readonly #written;
-
-  readonly #elementId: Statement<Pick<ElementRow, 'elementId'>>;
-
-  constructor(
-    readonly database: Database,
-    partitionId: number,
-    private readonly block = new CurrentBlock(database),
-  ) {
-    this.#elementId = database.prepare('SELECT elementId FROM elements WHERE id = ?');
-    this.processInstances = new RowTable<ProcessInstanceRow>(database, PROCESS_INSTANCES_TABLE, partitionId);
-    this.elementInstances = new RowTable<ElementInstanceRow>(database, ELEMENT_INSTANCES_TABLE, partitionId);
-    // A variable leaves the cache if its value is long or its process instance has ended. Ended instances leave the cache first,
-    // so `isCached` is enough to tell whether the instance has ended.
-    const isFinished = ({ instance, value }: VariableRow): boolean =>
-      value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance);
-    this.variables = new RowTable<VariableRow>(database, { ...VARIABLES_TABLE, isFinished }, partitionId);
-    this.incidents = new RowTable<IncidentRow>(database, INCIDENTS_TABLE, partitionId);
-    this.jobs = new RowTable<JobRow>(database, JOBS_TABLE, partitionId);
-    this.userTasks = new RowTable<UserTaskRow>(database, USER_TASKS_TABLE, partitionId);
-    this.timers = new RowTable<TimerRow>(database, TIMERS_TABLE, partitionId);
-    this.signalSubscriptions = new RowTable<SignalSubscriptionRow>(
-      database,
-      SIGNAL_SUBSCRIPTIONS_TABLE,
-      partitionId,
-    );
-    this.conditionalSubscriptions = new RowTable<ConditionalSubscriptionRow>(
-      database,
-      CONDITIONAL_SUBSCRIPTIONS_TABLE,
-      partitionId,
-    );
-    this.messageSubscriptions = new RowTable<MessageSubscriptionRow>(
-      database,
-      MESSAGE_SUBSCRIPTIONS_TABLE,
-      partitionId,
-    );
-    this.messages = new RowTable<MessageRow>(database, MESSAGES_TABLE, partitionId);
-    this.auditLog = new RowTable<AuditRow>(database, AUDIT_LOG_TABLE, partitionId);
-    this.takenFlows = new TakenFlows(database, partitionId);
-    this.jobActivations = new JobActivations(database);
-    type Pair = [number, number];
-    this.instanceCounts = new CounterTable<Pair>(database, 'instanceCounts', ['definition', 'state']);
-    this.elementCounts = new CounterTable<Pair>(database, 'elementCounts', ['element', 'state']);
-    this.durationCounts = new CounterTable<Pair>(database, 'durationCounts', ['element', 'bucket']);
-    this.hourlyCounts = new CounterTable<[number, number, number]>(database, 'hourlyCounts', [
-      'definition',
-      'hour',
-      'measure',
-    ]);
-    this.incidentCounts = new CounterTable<Pair>(database, 'incidentCounts', ['definition', 'hour']);
-    this.usageCounts = new CounterTable<[string, number, number]>(database, 'usageCounts', [
-      'tenantId',
-      'hour',
-      'kind',
-    ]);
-    this.finishedCounts = new FinishedCounts(database);
-    this.processes = new Dictionary<[string, string]>(
-      database,
-      'processes',
-      ['processId', 'tenantId'],
-      MAX_CACHED_DEFINITIONS,
-    );
-    this.elements = new Dictionary<[number, string]>(
-      database,
-      'elements',
-      ['definition', 'elementId'],
-      MAX_CACHED_ROWS,
-      { table: 'definitions', column: 'definition' },
-    );
-    this.names = new Dictionary<[string]>(database, 'names', ['name'], MAX_CACHED_ROWS);
-    this.actors = new Dictionary<[number, string]>(database, 'actors', ['kind', 'name'], MAX_CACHED_ROWS);
-    this.joins = new JoinModels(database);
-    this.deadlocks = new DeadlockProjection(this);
-    this.statements = new PendingStatements(database);
-    this.lists = new StoredLists(this.statements);
-    this.startOrder = new StartOrder(database, partitionId);
-    this.#written = [
-      this.processInstances,
-      this.elementInstances,
-      this.variables,
-      this.incidents,
-      this.jobs,
-      this.userTasks,
-      this.timers,
-      this.signalSubscriptions,
-      this.conditionalSubscriptions,
-      this.messageSubscriptions,
-      this.messages,
-      this.auditLog,
-      this.takenFlows,
-      this.jobActivations,
-      this.instanceCounts,
-      this.elementCounts,
-      this.durationCounts,
-      this.hourlyCounts,
-      this.incidentCounts,
-      this.usageCounts,
-      this.finishedCounts,
-      this.deadlocks,
-      this.statements,
-    ];
-  }
+  readonly #elementId = this.database.prepare<Pick<ElementRow, 'elementId'>>(
+    'SELECT elementId FROM elements WHERE id = ?',
+  );
 
   /** The approximate number of rows that wait to be written. */
   get unwritten(): number {
@@ -209,7 +165,7 @@ export class Tables {
   /** Writes all pending rows. It must run inside a transaction. */
   write(): void {
     this.block.assign([...this.variables.unwrittenRows()]);
-    for (const table of this.#written) table.write();
+    for (const table of this.buffered) table.write();
     this.startOrder.add(this.processInstances.unwrittenRows());
   }
 
@@ -219,7 +175,7 @@ export class Tables {
    */
   written(cachedRows: number): void {
     this.writtenRows += this.unwritten;
-    for (const table of this.#written) table.written(cachedRows);
+    for (const table of this.buffered) table.written(cachedRows);
     this.lists.written();
   }
 }

@@ -4,12 +4,13 @@ import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import { MAX_CALL_DEPTH } from '../limits.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
-import { askOwnerOfInstance, hasNoValues, type QueryDefinition } from './query-definition.js';
+import {
+  type AboutInstance,
+  askOwnerOfInstance,
+  hasNoValues,
+  type QueryDefinition,
+} from './query-definition.js';
 import { isVisible, keyOf, keyTextOf } from './result-rows.js';
-
-export interface CallHierarchyQuery {
-  readonly processInstanceKey: string;
-}
 
 export interface CallHierarchyEntry {
   readonly processInstanceKey: string;
@@ -18,17 +19,16 @@ export interface CallHierarchyEntry {
   readonly hasIncident: boolean;
 }
 
-export const CALL_HIERARCHY: QueryDefinition<CallHierarchyQuery, readonly CallHierarchyEntry[] | undefined> =
-  {
-    permission: READ_INSTANCES,
-    run: callHierarchy,
-    merge: askOwnerOfInstance,
-    mask: hasNoValues,
-  };
+export const CALL_HIERARCHY: QueryDefinition<AboutInstance, readonly CallHierarchyEntry[] | undefined> = {
+  permission: READ_INSTANCES,
+  run: callHierarchy,
+  merge: askOwnerOfInstance,
+  mask: hasNoValues,
+};
 
 export function callHierarchy(
   database: Database,
-  { processInstanceKey }: CallHierarchyQuery,
+  { processInstanceKey }: AboutInstance,
   access: Access,
 ): readonly CallHierarchyEntry[] | undefined {
   if (!isVisible(database, processInstanceKey, access)) return undefined;

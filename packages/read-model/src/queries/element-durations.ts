@@ -1,16 +1,11 @@
 /** For a heat map: how often each element of a definition has ended, and how long it took. */
 import type { ElementDurations } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { durationOf } from '../storage/duration-buckets.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { type AboutDefinition, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf } from './result-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { READ_INSTANCES } from '../search/permissions.js';
-
-export interface ElementDurationsQuery {
-  readonly processDefinitionKey: string;
-}
 
 /** The number of instances of an element whose duration is in one bucket. The counts of several partitions can be added. */
 export interface DurationCounts {
@@ -20,14 +15,14 @@ export interface DurationCounts {
   readonly n: number;
 }
 
-export const ELEMENT_DURATION_COUNTS: QueryDefinition<ElementDurationsQuery, readonly DurationCounts[]> = {
+export const ELEMENT_DURATION_COUNTS: QueryDefinition<AboutDefinition, readonly DurationCounts[]> = {
   permission: READ_INSTANCES,
   run: elementDurationCounts,
   merge: async (query, shards) => (await shards.askAll(query)).flat(),
   mask: hasNoValues,
 };
 
-export const ELEMENT_DURATIONS: QueryDefinition<ElementDurationsQuery, readonly ElementDurations[]> = {
+export const ELEMENT_DURATIONS: QueryDefinition<AboutDefinition, readonly ElementDurations[]> = {
   permission: READ_INSTANCES,
   run: elementDurations,
   merge: async (query, shards) =>
@@ -37,7 +32,7 @@ export const ELEMENT_DURATIONS: QueryDefinition<ElementDurationsQuery, readonly 
 
 export function elementDurations(
   database: Database,
-  query: ElementDurationsQuery,
+  query: AboutDefinition,
   access: Access,
 ): readonly ElementDurations[] {
   return durationsOf(elementDurationCounts(database, query, access));
@@ -45,7 +40,7 @@ export function elementDurations(
 
 export function elementDurationCounts(
   database: Database,
-  { processDefinitionKey }: ElementDurationsQuery,
+  { processDefinitionKey }: AboutDefinition,
   access: Access,
 ): readonly DurationCounts[] {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];
@@ -60,7 +55,7 @@ export function elementDurationCounts(
 
 export function durationsOf(all: readonly DurationCounts[]): readonly ElementDurations[] {
   const sorted = all.toSorted((one, other) => one.bucket - other.bucket);
-  const byElement = groupBy(sorted, ({ elementId }) => elementId);
+  const byElement = Map.groupBy(sorted, ({ elementId }) => elementId);
   return [...byElement].map(([elementId, counts]) => {
     const count = counts.reduce((sum, { n }) => sum + n, 0);
     const quantile = (share: number) => {

@@ -59,17 +59,11 @@ export function finishedInstances(
       return {
         processDefinitionId: row.processId,
         tenantId: row.tenantId,
-        finished: sumOf(byHour),
+        finished: byHour.reduce((sum, count) => sum + count, 0),
         byHour,
       };
     })
     .filter(({ finished }) => finished > 0);
-}
-
-function sumOf(numbers: readonly number[]): number {
-  let sum = 0;
-  for (const n of numbers) sum += n;
-  return sum;
 }
 
 function joinFinished(one: FinishedInstances, other: FinishedInstances): FinishedInstances {

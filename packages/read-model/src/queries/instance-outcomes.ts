@@ -4,12 +4,8 @@ import { outcomeName } from '../entities/process-instances/outcome.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { COMPLETED } from '../storage/states.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { type AboutInstances, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { keyOf, keyTextOf, visibleAmong } from './result-rows.js';
-
-export interface InstanceOutcomesQuery {
-  readonly processInstanceKeys: readonly string[];
-}
 
 export interface InstanceOutcome {
   readonly processInstanceKey: string;
@@ -19,7 +15,7 @@ export interface InstanceOutcome {
 const OUTCOMES = `SELECT i.key, ${outcomeName('i.key')} AS outcome
   FROM json_each(?) wanted CROSS JOIN processInstances i ON i.key = wanted.value WHERE i.state = ${COMPLETED}`;
 
-export const INSTANCE_OUTCOMES: QueryDefinition<InstanceOutcomesQuery, readonly InstanceOutcome[]> = {
+export const INSTANCE_OUTCOMES: QueryDefinition<AboutInstances, readonly InstanceOutcome[]> = {
   permission: READ_INSTANCES,
   run: instanceOutcomes,
   merge: async ({ processInstanceKeys }, shards) =>
@@ -29,7 +25,7 @@ export const INSTANCE_OUTCOMES: QueryDefinition<InstanceOutcomesQuery, readonly 
 
 function instanceOutcomes(
   database: Database,
-  { processInstanceKeys }: InstanceOutcomesQuery,
+  { processInstanceKeys }: AboutInstances,
   access: Access,
 ): readonly InstanceOutcome[] {
   return database

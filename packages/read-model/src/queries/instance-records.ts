@@ -22,12 +22,8 @@ import { Order, RecordList } from '../records/record-list.js';
 import { READ_DEFINITIONS, READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import type { UnknownOutcome } from '../storage/states.js';
-import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
+import { type AboutInstance, askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
-
-export interface InstanceRecordsQuery {
-  readonly processInstanceKey: string;
-}
 
 export interface InstanceRecords {
   readonly records: readonly AnyRecord[];
@@ -88,7 +84,7 @@ const SCRIPTS = `
   SELECT s.key, resourceId, version, resourceName, content FROM linkedResources s JOIN resources r ON r.key = s.key
   WHERE s.key IN (SELECT max(key) FROM linkedResources WHERE tenantId = ? GROUP BY resourceId)`;
 
-export const INSTANCE_RECORDS: QueryDefinition<InstanceRecordsQuery, InstanceRecords | undefined> = {
+export const INSTANCE_RECORDS: QueryDefinition<AboutInstance, InstanceRecords | undefined> = {
   permission: 'of-each-kind',
   run: instanceRecords,
   merge: askOwnerOfInstance,
@@ -104,7 +100,7 @@ export const INSTANCE_RECORDS: QueryDefinition<InstanceRecordsQuery, InstanceRec
 
 export function instanceRecords(
   database: Database,
-  { processInstanceKey }: InstanceRecordsQuery,
+  { processInstanceKey }: AboutInstance,
   access: Access,
 ): InstanceRecords | undefined {
   if (!isVisible(database, processInstanceKey, access)) return undefined;

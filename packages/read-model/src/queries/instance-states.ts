@@ -1,7 +1,6 @@
 /** Groups the running instances of a process definition by their tokens, their open jobs, forms and calls, and the types of some variables. */
 import type { InstanceGroup, OpenLink } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_INSTANCE_STATES } from '../limits.js';
 import { QueryError } from '../query.js';
@@ -104,7 +103,7 @@ function instanceStates(
   access: Access,
 ): readonly InstanceGroup[] {
   if (!isDefinitionVisible(database, query.processDefinitionKey, access)) return [];
-  const pathsByName = groupBy(query.paths, (path) => path[0]);
+  const pathsByName = Map.groupBy(query.paths, (path) => path[0]);
   const variableOf = variableReader(pathsByName);
   const groups = new Map<string, Omit<InstanceGroup, 'count'> & { count: number }>();
   for (const [row, openLinks] of instancesOf(database, query, access)) {

@@ -5,12 +5,13 @@ import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { type Columns, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
-import { askOwnerOfInstance, maskForInstance, type QueryDefinition } from './query-definition.js';
+import {
+  type AboutInstance,
+  askOwnerOfInstance,
+  maskForInstance,
+  type QueryDefinition,
+} from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
-
-export interface InstanceStepsQuery {
-  readonly processInstanceKey: string;
-}
 
 interface StepRow {
   readonly position: number;
@@ -60,7 +61,7 @@ const STEPS = `
       ) steps ${ORDER} LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}) steps
   LEFT JOIN elements e ON e.id = element ${ORDER}`;
 
-export const INSTANCE_STEPS: QueryDefinition<InstanceStepsQuery, InstanceSteps> = {
+export const INSTANCE_STEPS: QueryDefinition<AboutInstance, InstanceSteps> = {
   permission: READ_INSTANCES,
   run: findSteps,
   decode: decodeSteps,
@@ -76,7 +77,7 @@ interface FoundSteps {
 
 export function findSteps(
   database: Database,
-  { processInstanceKey }: InstanceStepsQuery,
+  { processInstanceKey }: AboutInstance,
   access: Access,
 ): FoundSteps {
   if (!isVisible(database, processInstanceKey, access)) return { rows: '[]', startedBy: undefined };

@@ -6,12 +6,8 @@ import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
 import { openLinksOf } from './open-links.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { type AboutInstances, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
-
-export interface InstanceTokensQuery {
-  readonly processInstanceKeys: readonly string[];
-}
 
 export interface InstanceTokens {
   readonly processInstanceKey: string;
@@ -68,9 +64,9 @@ const NAMES = `
 
 const IS_CALLED = 'SELECT 1 FROM processInstances WHERE key = ? AND parent IS NOT NULL';
 
-export const INSTANCE_TOKENS: QueryDefinition<InstanceTokensQuery, readonly InstanceTokens[]> = {
+export const INSTANCE_TOKENS: QueryDefinition<AboutInstances, readonly InstanceTokens[]> = {
   permission: READ_INSTANCES,
-  run: (database: Database, { processInstanceKeys }: InstanceTokensQuery, access: Access) => {
+  run: (database: Database, { processInstanceKeys }: AboutInstances, access: Access) => {
     const keys = processInstanceKeys.filter((key) => isVisible(database, key, access));
     const links = openLinksOf(database, keys.map(keyOf), access);
     return keys.map((key) => ({

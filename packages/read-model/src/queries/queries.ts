@@ -1,209 +1,173 @@
-/**
- * Lists every read model query by name, with its result type. `run-query.ts` maps each name to the query's definition, which
- * contains its SQL and the code that merges and masks its results.
- */
-import type {
-  CommandLogEntry,
-  ElementDurations,
-  ElementStatistics,
-  BusyInstance,
-  FinishedInstances,
-  FirstWaitingReason,
-  FoundEntity,
-  HistoryPage,
-  IncidentGroup,
-  IncidentTrendEntry,
-  InstanceAt,
-  InstanceGroup,
-  InstanceSteps,
-  RestartSource,
-  SinceCancellation,
-  RunningVersion,
-  JobFailure,
-  MessageOverview,
-  SlowestInstances,
-  TakenFlow,
-  VariableChange,
-  WaitState,
-  StartTimer,
-} from '@grevy/api';
-import type { Page } from '../query.js';
-import type { ProblemGroupsQuery } from './problems/problem-group.js';
-import type { IncidentCause } from './problems/incident-causes.js';
-import type { AddressedTasks } from './problems/addressed-tasks.js';
-import type { BannedInstance } from './problems/banned-instances.js';
-import type { LateJobs, LateJobsQuery } from './problems/late-jobs.js';
-import type { QueueFlow, QueueFlowsQuery } from './problems/queue-flows.js';
-import type { HeldJobs, HeldJobsQuery } from './problems/held-jobs.js';
-import type { FastLoop, FastLoopsQuery } from './problems/fast-loops.js';
-import type { DeadlockedInstances, DeadlocksQuery } from './problems/deadlocked-instances.js';
-import type { FinishedJob, LastFinishedJobsQuery } from './problems/last-finished-jobs.js';
-import type { RetriedJobs } from './problems/retried-jobs.js';
-import type { JobQueue, JobQueuesQuery } from './problems/job-queues.js';
-import type { DeadlinesQuery, MissedDeadline } from './problems/missed-deadlines.js';
-import type { BusiestInstancesQuery } from './busiest-instances.js';
-import type { MessageOverviewQuery } from './messages/message-overview.js';
-import type { Candidates, CandidatesQuery } from './messages/near-miss-candidates.js';
-import type { CallHierarchyEntry, CallHierarchyQuery } from './call-hierarchy.js';
-import type { Cases, CasesQuery } from './cases/cases.js';
-import type { AuditGroups, AuditGroupsQuery } from './audit-groups.js';
-import type { CommandLogQuery, CommandPlace } from './command-log.js';
-import type { DefinitionResource, DefinitionResourceQuery } from './definition-resource.js';
-import type { DefinitionStatistics, DefinitionStatisticsQuery } from './definition-statistics.js';
-import type { DurationCounts, ElementDurationsQuery } from './element-durations.js';
-import type { ElementStatisticsQuery } from './element-statistics.js';
-import type { EmbeddedFormQuery } from './embedded-form.js';
-import type {
-  AddressesQuery,
-  CaseInstance,
-  CaseMessage,
-  KeysQuery,
-  MessageAddress,
-} from './erasure/case-parts.js';
-import type {
-  DocumentReference,
-  HeldDocumentsQuery,
-  ReleasedReferencesQuery,
-} from './erasure/document-references.js';
-import type { FinishedInstancesQuery } from './finished-instances.js';
-import type { FirstWaitingReasonsQuery } from './first-waiting-reasons.js';
-import type { IncidentGroupsQuery } from './incident-groups.js';
-import type { IncidentStatistics, IncidentStatisticsQuery } from './incident-statistics.js';
-import type { IncidentTrendQuery } from './incident-trend.js';
-import type { InstanceAtQuery } from './instance-at.js';
-import type { EventSender, EventSendersQuery } from './instance-events/event-senders.js';
-import type { FoundEvents, InstanceEventsQuery } from './instance-events/instance-events.js';
-import type { MissedMessage, MissedMessagesQuery } from './instance-events/missed-messages.js';
-import type { InstanceOutcome, InstanceOutcomesQuery } from './instance-outcomes.js';
-import type { InstanceHistoryQuery } from './instance-history.js';
-import type { InstanceRecords, InstanceRecordsQuery } from './instance-records.js';
-import type { InstanceStepsQuery } from './instance-steps.js';
-import type { JobActivityQuery, JobActivityRow } from './job-activity.js';
-import type { JobFailuresQuery } from './job-failures.js';
-import type { JobEventCount, JobStatisticsQuery } from './job-statistics.js';
-import type { JobPoliciesQuery, ListedJobPolicy } from './job-policies.js';
-import type { JobTypesQuery, OpenJobs } from './job-types.js';
-import type { LookUpQuery } from './look-up.js';
-import type { ElementTimes, ElementTimesQuery } from './performance/element-times.js';
-import type { ProcessPaths, ProcessPathsQuery } from './performance/process-paths.js';
-import type { ProcessTrend, ProcessTrendQuery } from './performance/process-trend.js';
-import type { SlowestInstancesQuery } from './performance/slowest-instances.js';
-import type { InstanceFingerprintsQuery } from './instance-fingerprints.js';
-import type { NextStepQuery, NextStepResult } from './next-step.js';
-import type { FoundRequest, RequestsQuery } from './requests.js';
-import type { FoundRestarts, RestartLinksQuery } from './restarts/restart-links.js';
-import type { RestartSourceQuery } from './restarts/restart-source.js';
-import type { SinceCancellationQuery } from './restarts/since-cancellation.js';
-import type { SequenceFlowsQuery } from './sequence-flows.js';
-import type { StartForm, StartFormQuery } from './start-form.js';
-import type { StoppedSchedule } from './problems/stopped-schedules.js';
-import type { ShownFieldsQuery } from './shown-fields.js';
-import type { ChangedValue, ShownValuesQuery } from './shown-values.js';
-import type { StartTimersQuery } from './start-timers.js';
-import type { SubscriptionStatistics, SubscriptionStatisticsQuery } from './subscription-statistics.js';
-import type { TaskWorkloadQuery, WorkloadCounts } from './task-workload.js';
-import type { TenantUsage, UsageQuery } from './usage.js';
-import type { VariableChangesQuery } from './variable-changes.js';
-import type { InstanceTokens, InstanceTokensQuery } from './instance-tokens.js';
-import type { InstanceStatesQuery } from './instance-states.js';
-import type { BoundFile, BoundFilesQuery } from './bound-files.js';
-import type { RunningVersionsQuery } from './running-versions.js';
-import type { VariableNamesQuery } from './variable-names.js';
-import type { VariableValues, VariableValuesQuery } from './variable-values.js';
-import type { PlacedWaitState, WaitStatesQuery } from './wait-states/wait-states.js';
-import type { WaitingReasonsQuery } from './waiting-reasons.js';
+/** Lists every read model query by name. A definition contains the query's SQL and the code that merges and masks its results. */
+import { INCIDENT_CAUSES } from './problems/incident-causes.js';
+import { ADDRESSED_TASKS } from './problems/addressed-tasks.js';
+import { BANNED_INSTANCES } from './problems/banned-instances.js';
+import { LATE_JOBS } from './problems/late-jobs.js';
+import { QUEUE_FLOWS } from './problems/queue-flows.js';
+import { FAST_LOOPS } from './problems/fast-loops.js';
+import { DEADLOCKED_INSTANCES } from './problems/deadlocked-instances.js';
+import { LAST_FINISHED_JOBS } from './problems/last-finished-jobs.js';
+import { RETRIED_JOBS } from './problems/retried-jobs.js';
+import { JOB_QUEUES } from './problems/job-queues.js';
+import { MISSED_DEADLINES } from './problems/missed-deadlines.js';
+import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
+import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
+import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
+import { CALL_HIERARCHY } from './call-hierarchy.js';
+import { CASES } from './cases/cases.js';
+import { AUDIT_GROUPS } from './audit-groups.js';
+import { COMMAND_DATE, COMMAND_LOG } from './command-log.js';
+import { DEFINITION_RESOURCE } from './definition-resource.js';
+import { DEFINITION_STATISTICS } from './definition-statistics.js';
+import { ELEMENT_DURATION_COUNTS, ELEMENT_DURATIONS } from './element-durations.js';
+import { ELEMENT_STATISTICS } from './element-statistics.js';
+import { EMBEDDED_FORM } from './embedded-form.js';
+import { CASE_ADDRESSES, CASE_INSTANCES, CASE_MESSAGES, EXISTING_INSTANCES } from './erasure/case-parts.js';
+import { HELD_DOCUMENTS, REFERENCES_OF_HOLDERS, RELEASED_REFERENCES } from './erasure/document-references.js';
+import { FEED_INSTALLATION } from './feed-installation.js';
+import { FINISHED_INSTANCES } from './finished-instances.js';
+import { FIRST_WAITING_REASONS } from './first-waiting-reasons.js';
+import { INCIDENT_GROUPS } from './incident-groups.js';
+import { INCIDENT_STATISTICS } from './incident-statistics.js';
+import { INCIDENT_TREND } from './incident-trend.js';
+import { INSTANCE_AT } from './instance-at.js';
+import { EVENT_SENDERS } from './instance-events/event-senders.js';
+import { INSTANCE_EVENTS } from './instance-events/instance-events.js';
+import { MISSED_MESSAGES } from './instance-events/missed-messages.js';
+import { INSTANCE_OUTCOMES } from './instance-outcomes.js';
+import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
+import { INSTANCE_HISTORY } from './instance-history.js';
+import { INSTANCE_RECORDS } from './instance-records.js';
+import { INSTANCE_STEPS } from './instance-steps.js';
+import { JOB_ACTIVITY } from './job-activity.js';
+import { JOB_FAILURES } from './job-failures.js';
+import { JOB_POLICY_LIST } from './job-policies.js';
+import { JOB_STATISTICS } from './job-statistics.js';
+import type { QueryDefinition } from './query-definition.js';
+import { TASK_WORKLOAD } from './task-workload.js';
+import { JOB_TYPES } from './job-types.js';
+import { LOOK_UP } from './look-up.js';
+import { NEXT_STEP } from './next-step.js';
+import { ELEMENT_TIMES } from './performance/element-times.js';
+import { PROCESS_PATHS } from './performance/process-paths.js';
+import { PROCESS_TREND } from './performance/process-trend.js';
+import { SLOWEST_INSTANCES_OF_PROCESS } from './performance/slowest-instances.js';
+import { REQUESTS } from './requests.js';
+import { RESTART_LINKS } from './restarts/restart-links.js';
+import { RESTART_SOURCE } from './restarts/restart-source.js';
+import { SINCE_CANCELLATION } from './restarts/since-cancellation.js';
+import { SEQUENCE_FLOWS } from './sequence-flows.js';
+import { START_FORM } from './start-form.js';
+import { STOPPED_SCHEDULES } from './problems/stopped-schedules.js';
+import { SHOWN_FIELDS } from './shown-fields.js';
+import { SHOWN_VALUES } from './shown-values.js';
+import { START_TIMERS } from './start-timers.js';
+import { SUBSCRIPTION_STATISTICS } from './subscription-statistics.js';
+import { USAGE } from './usage.js';
+import { VARIABLE_CHANGES } from './variable-changes.js';
+import { INSTANCE_TOKENS } from './instance-tokens.js';
+import { INSTANCE_STATES } from './instance-states.js';
+import { BOUND_FILES } from './bound-files.js';
+import { RUNNING_VERSIONS } from './running-versions.js';
+import { VARIABLE_NAMES } from './variable-names.js';
+import { VARIABLE_VALUES } from './variable-values.js';
+import { WAIT_STATES } from './wait-states/wait-states.js';
+import { WAITING_REASONS } from './waiting-reasons.js';
 
-interface QueryType<Input, Result> {
-  readonly query: Input;
-  readonly result: Result;
-}
-
-/** The queries by name. A result is undefined if the queried entity does not exist, or the caller has no access to it. */
-export interface Queries {
-  readonly 'audit-groups': QueryType<AuditGroupsQuery, AuditGroups>;
-  readonly 'call-hierarchy': QueryType<CallHierarchyQuery, readonly CallHierarchyEntry[] | undefined>;
-  readonly cases: QueryType<CasesQuery, Cases>;
-  readonly 'command-date': QueryType<CommandPlace, string | undefined>;
-  readonly 'command-log': QueryType<CommandLogQuery, readonly CommandLogEntry[]>;
-  readonly 'definition-resource': QueryType<DefinitionResourceQuery, DefinitionResource | undefined>;
-  readonly 'definition-statistics': QueryType<DefinitionStatisticsQuery, DefinitionStatistics>;
-  readonly 'element-duration-counts': QueryType<ElementDurationsQuery, readonly DurationCounts[]>;
-  readonly 'element-durations': QueryType<ElementDurationsQuery, readonly ElementDurations[]>;
-  readonly 'element-statistics': QueryType<ElementStatisticsQuery, readonly ElementStatistics[]>;
-  readonly 'element-times': QueryType<ElementTimesQuery, ElementTimes>;
-  readonly 'embedded-form': QueryType<EmbeddedFormQuery, DefinitionResource | undefined>;
-  readonly 'busiest-instances': QueryType<BusiestInstancesQuery, readonly BusyInstance[]>;
-  readonly 'finished-instances': QueryType<FinishedInstancesQuery, readonly FinishedInstances[]>;
-  readonly 'first-waiting-reasons': QueryType<FirstWaitingReasonsQuery, readonly FirstWaitingReason[]>;
-  readonly 'incident-groups': QueryType<IncidentGroupsQuery, readonly IncidentGroup[]>;
-  readonly 'incident-statistics': QueryType<IncidentStatisticsQuery, IncidentStatistics>;
-  readonly 'incident-trend': QueryType<IncidentTrendQuery, readonly IncidentTrendEntry[]>;
-  readonly 'instance-at': QueryType<InstanceAtQuery, InstanceAt | undefined>;
-  readonly 'event-senders': QueryType<EventSendersQuery, readonly EventSender[]>;
-  readonly 'missed-messages': QueryType<MissedMessagesQuery, readonly MissedMessage[]>;
-  readonly 'instance-outcomes': QueryType<InstanceOutcomesQuery, readonly InstanceOutcome[]>;
-  readonly 'instance-events': QueryType<InstanceEventsQuery, FoundEvents | undefined>;
-  readonly 'instance-history': QueryType<InstanceHistoryQuery, HistoryPage>;
-  readonly 'instance-records': QueryType<InstanceRecordsQuery, InstanceRecords | undefined>;
-  readonly 'instance-steps': QueryType<InstanceStepsQuery, InstanceSteps>;
-  readonly 'job-activity': QueryType<JobActivityQuery, readonly JobActivityRow[]>;
-  readonly 'job-failures': QueryType<JobFailuresQuery, readonly JobFailure[]>;
-  readonly 'job-statistics': QueryType<JobStatisticsQuery, readonly JobEventCount[]>;
-  readonly 'task-workload': QueryType<TaskWorkloadQuery, WorkloadCounts>;
-  readonly 'job-policies': QueryType<JobPoliciesQuery, readonly ListedJobPolicy[]>;
-  readonly 'job-types': QueryType<JobTypesQuery, readonly OpenJobs[]>;
-  readonly 'look-up': QueryType<LookUpQuery, FoundEntity | undefined>;
-  readonly 'message-overview': QueryType<MessageOverviewQuery, MessageOverview>;
-  readonly 'near-miss-candidates': QueryType<CandidatesQuery, Candidates>;
-  readonly 'process-paths': QueryType<ProcessPathsQuery, ProcessPaths>;
-  readonly 'process-trend': QueryType<ProcessTrendQuery, ProcessTrend>;
-  readonly requests: QueryType<RequestsQuery, readonly FoundRequest[]>;
-  readonly 'next-step': QueryType<NextStepQuery, NextStepResult>;
-  readonly 'instance-fingerprints': QueryType<InstanceFingerprintsQuery, readonly string[]>;
-  readonly 'sequence-flows': QueryType<SequenceFlowsQuery, readonly TakenFlow[]>;
-  readonly 'slowest-instances': QueryType<SlowestInstancesQuery, SlowestInstances>;
-  readonly 'start-form': QueryType<StartFormQuery, StartForm>;
-  readonly 'feed-installation': QueryType<object, string | undefined>;
-  readonly 'shown-fields': QueryType<ShownFieldsQuery, readonly string[]>;
-  readonly 'shown-values': QueryType<ShownValuesQuery, readonly ChangedValue[]>;
-  readonly 'start-timers': QueryType<StartTimersQuery, readonly StartTimer[]>;
-  readonly 'subscription-statistics': QueryType<
-    SubscriptionStatisticsQuery,
-    readonly SubscriptionStatistics[]
-  >;
-  readonly usage: QueryType<UsageQuery, readonly TenantUsage[]>;
-  readonly 'variable-changes': QueryType<VariableChangesQuery, readonly VariableChange[]>;
-  readonly 'variable-names': QueryType<VariableNamesQuery, readonly string[]>;
-  readonly 'instance-tokens': QueryType<InstanceTokensQuery, readonly InstanceTokens[]>;
-  readonly 'instance-states': QueryType<InstanceStatesQuery, readonly InstanceGroup[]>;
-  readonly 'bound-files': QueryType<BoundFilesQuery, readonly BoundFile[]>;
-  readonly 'running-versions': QueryType<RunningVersionsQuery, readonly RunningVersion[]>;
-  readonly 'variable-values': QueryType<VariableValuesQuery, readonly VariableValues[]>;
-  readonly 'wait-states': QueryType<WaitStatesQuery, Page<PlacedWaitState>>;
-  readonly 'waiting-reasons': QueryType<WaitingReasonsQuery, readonly WaitState[]>;
+const DEFINITIONS = {
+  'audit-groups': AUDIT_GROUPS,
+  'call-hierarchy': CALL_HIERARCHY,
+  cases: CASES,
+  'command-date': COMMAND_DATE,
+  'command-log': COMMAND_LOG,
+  'definition-resource': DEFINITION_RESOURCE,
+  'definition-statistics': DEFINITION_STATISTICS,
+  'element-duration-counts': ELEMENT_DURATION_COUNTS,
+  'element-durations': ELEMENT_DURATIONS,
+  'element-statistics': ELEMENT_STATISTICS,
+  'element-times': ELEMENT_TIMES,
+  'embedded-form': EMBEDDED_FORM,
+  'busiest-instances': BUSIEST_ROOT_INSTANCES,
+  'finished-instances': FINISHED_INSTANCES,
+  'first-waiting-reasons': FIRST_WAITING_REASONS,
+  'incident-groups': INCIDENT_GROUPS,
+  'incident-statistics': INCIDENT_STATISTICS,
+  'incident-trend': INCIDENT_TREND,
+  'instance-at': INSTANCE_AT,
+  'instance-fingerprints': INSTANCE_FINGERPRINTS,
+  'event-senders': EVENT_SENDERS,
+  'missed-messages': MISSED_MESSAGES,
+  'instance-outcomes': INSTANCE_OUTCOMES,
+  'instance-events': INSTANCE_EVENTS,
+  'instance-history': INSTANCE_HISTORY,
+  'instance-records': INSTANCE_RECORDS,
+  'instance-steps': INSTANCE_STEPS,
+  'job-activity': JOB_ACTIVITY,
+  'job-failures': JOB_FAILURES,
+  'job-policies': JOB_POLICY_LIST,
+  'job-statistics': JOB_STATISTICS,
+  'task-workload': TASK_WORKLOAD,
+  'job-types': JOB_TYPES,
+  'look-up': LOOK_UP,
+  'message-overview': MESSAGE_OVERVIEW,
+  'near-miss-candidates': NEAR_MISS_CANDIDATES,
+  'next-step': NEXT_STEP,
+  'process-paths': PROCESS_PATHS,
+  'process-trend': PROCESS_TREND,
+  requests: REQUESTS,
+  'sequence-flows': SEQUENCE_FLOWS,
+  'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,
+  'start-form': START_FORM,
+  'feed-installation': FEED_INSTALLATION,
+  'shown-fields': SHOWN_FIELDS,
+  'shown-values': SHOWN_VALUES,
+  'start-timers': START_TIMERS,
+  'subscription-statistics': SUBSCRIPTION_STATISTICS,
+  usage: USAGE,
+  'variable-changes': VARIABLE_CHANGES,
+  'variable-names': VARIABLE_NAMES,
+  'instance-tokens': INSTANCE_TOKENS,
+  'instance-states': INSTANCE_STATES,
+  'bound-files': BOUND_FILES,
+  'running-versions': RUNNING_VERSIONS,
+  'variable-values': VARIABLE_VALUES,
+  'wait-states': WAIT_STATES,
+  'waiting-reasons': WAITING_REASONS,
 
   // The following queries are used only by the server itself.
-  readonly 'case-addresses': QueryType<KeysQuery, readonly MessageAddress[]>;
-  readonly 'case-instances': QueryType<KeysQuery, readonly CaseInstance[]>;
-  readonly 'case-messages': QueryType<AddressesQuery, readonly CaseMessage[]>;
-  readonly 'existing-instances': QueryType<KeysQuery, readonly number[]>;
-  readonly 'held-documents': QueryType<HeldDocumentsQuery, readonly number[]>;
-  readonly 'incident-causes': QueryType<ProblemGroupsQuery, readonly IncidentCause[]>;
-  readonly 'addressed-tasks': QueryType<ProblemGroupsQuery, readonly AddressedTasks[]>;
-  readonly 'stopped-schedules': QueryType<ProblemGroupsQuery, readonly StoppedSchedule[]>;
-  readonly 'banned-instances': QueryType<ProblemGroupsQuery, readonly BannedInstance[]>;
-  readonly 'late-jobs': QueryType<LateJobsQuery, readonly LateJobs[]>;
-  readonly 'queue-flows': QueryType<QueueFlowsQuery, readonly QueueFlow[]>;
-  readonly 'held-jobs': QueryType<HeldJobsQuery, readonly HeldJobs[]>;
-  readonly 'last-finished-jobs': QueryType<LastFinishedJobsQuery, readonly FinishedJob[]>;
-  readonly 'fast-loops': QueryType<FastLoopsQuery, readonly FastLoop[]>;
-  readonly 'deadlocked-instances': QueryType<DeadlocksQuery, readonly DeadlockedInstances[]>;
-  readonly 'retried-jobs': QueryType<ProblemGroupsQuery, readonly RetriedJobs[]>;
-  readonly 'job-queues': QueryType<JobQueuesQuery, readonly JobQueue[]>;
-  readonly 'missed-deadlines': QueryType<DeadlinesQuery, readonly MissedDeadline[]>;
-  readonly 'restart-links': QueryType<RestartLinksQuery, readonly FoundRestarts[]>;
-  readonly 'restart-source': QueryType<RestartSourceQuery, readonly RestartSource[]>;
-  readonly 'since-cancellation': QueryType<SinceCancellationQuery, readonly SinceCancellation[]>;
-  readonly 'references-of-holders': QueryType<KeysQuery, readonly DocumentReference[]>;
-  readonly 'released-references': QueryType<ReleasedReferencesQuery, readonly DocumentReference[]>;
-}
+  'case-addresses': CASE_ADDRESSES,
+  'case-instances': CASE_INSTANCES,
+  'case-messages': CASE_MESSAGES,
+  'existing-instances': EXISTING_INSTANCES,
+  'held-documents': HELD_DOCUMENTS,
+  'incident-causes': INCIDENT_CAUSES,
+  'addressed-tasks': ADDRESSED_TASKS,
+  'stopped-schedules': STOPPED_SCHEDULES,
+  'banned-instances': BANNED_INSTANCES,
+  'late-jobs': LATE_JOBS,
+  'queue-flows': QUEUE_FLOWS,
+  'last-finished-jobs': LAST_FINISHED_JOBS,
+  'fast-loops': FAST_LOOPS,
+  'deadlocked-instances': DEADLOCKED_INSTANCES,
+  'retried-jobs': RETRIED_JOBS,
+  'job-queues': JOB_QUEUES,
+  'missed-deadlines': MISSED_DEADLINES,
+  'restart-links': RESTART_LINKS,
+  'restart-source': RESTART_SOURCE,
+  'since-cancellation': SINCE_CANCELLATION,
+  'references-of-holders': REFERENCES_OF_HOLDERS,
+  'released-references': RELEASED_REFERENCES,
+};
+
+type TypesOf<Definition> =
+  Definition extends Pick<QueryDefinition<infer Query, infer Result>, 'merge'>
+    ? { readonly query: Query; readonly result: Result }
+    : never;
+
+/** The types of the queries by name. A result is undefined if the queried entity does not exist, or the caller has no access to it. */
+export type Queries = { readonly [Name in keyof typeof DEFINITIONS]: TypesOf<(typeof DEFINITIONS)[Name]> };
+
+/** The definitions, with a type from which the compiler can tell that a name, its query and its result belong together. */
+export const QUERY_DEFINITIONS: {
+  readonly [Name in keyof Queries]: QueryDefinition<Queries[Name]['query'], Queries[Name]['result']>;
+} = DEFINITIONS;

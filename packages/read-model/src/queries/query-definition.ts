@@ -65,8 +65,16 @@ export interface PeriodicQuery {
   readonly isPeriodic?: true;
 }
 
-interface AboutInstance {
+export interface AboutInstance {
   readonly processInstanceKey: string;
+}
+
+export interface AboutInstances {
+  readonly processInstanceKeys: readonly string[];
+}
+
+export interface AboutDefinition {
+  readonly processDefinitionKey: string;
 }
 
 /** The `merge` function for queries about one process instance. It asks only the shard of that instance. */

@@ -1,6 +1,6 @@
 /** Queries the start form of a process definition. It is either embedded in the model, or the newest version of a linked form. */
 import { type Access, withAllPermissions } from '@grevy/protocol';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { type AboutDefinition, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
 import { definitionResource } from './definition-resource.js';
 import { embeddedForm } from './embedded-form.js';
@@ -8,13 +8,9 @@ import type { Database } from '../storage/sqlite.js';
 import type { DefinitionResource } from './definition-resource.js';
 import { READ_DEFINITIONS } from '../search/permissions.js';
 
-export interface StartFormQuery {
-  readonly processDefinitionKey: string;
-}
-
 export type StartForm = DefinitionResource | undefined;
 
-export const START_FORM: QueryDefinition<StartFormQuery, StartForm> = {
+export const START_FORM: QueryDefinition<AboutDefinition, StartForm> = {
   permission: READ_DEFINITIONS,
   run: startForm,
   merge: (query, shards) => shards.askDefinitions(query),
@@ -23,7 +19,7 @@ export const START_FORM: QueryDefinition<StartFormQuery, StartForm> = {
 
 export function startForm(
   database: Database,
-  { processDefinitionKey }: StartFormQuery,
+  { processDefinitionKey }: AboutDefinition,
   access: Access,
 ): StartForm {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return undefined;

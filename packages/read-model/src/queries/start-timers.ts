@@ -4,14 +4,10 @@ import type { Access } from '@grevy/protocol';
 import type { TimerRow } from '../entities/event-subscriptions/row.js';
 import { READ_DEFINITIONS } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
-import { hasNoValues, type QueryDefinition } from './query-definition.js';
+import { type AboutDefinition, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { dateOf, isDefinitionVisible, keyOf, keyTextOf } from './result-rows.js';
 
-export interface StartTimersQuery {
-  readonly processDefinitionKey: string;
-}
-
-export const START_TIMERS: QueryDefinition<StartTimersQuery, readonly StartTimer[]> = {
+export const START_TIMERS: QueryDefinition<AboutDefinition, readonly StartTimer[]> = {
   permission: READ_DEFINITIONS,
   run: startTimers,
   merge: async (query, shards) => (await shards.askAll(query)).flat(),
@@ -20,7 +16,7 @@ export const START_TIMERS: QueryDefinition<StartTimersQuery, readonly StartTimer
 
 function startTimers(
   database: Database,
-  { processDefinitionKey }: StartTimersQuery,
+  { processDefinitionKey }: AboutDefinition,
   access: Access,
 ): readonly StartTimer[] {
   if (!isDefinitionVisible(database, processDefinitionKey, access)) return [];

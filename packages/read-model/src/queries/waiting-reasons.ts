@@ -26,15 +26,11 @@ import type { Database } from '../storage/sqlite.js';
 import { calledIncident } from './called-incident.js';
 import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
 import { policiesOfJob } from './job-policies.js';
-import { askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
+import { type AboutInstance, askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
 import { type TaskColumns, userTaskReason } from './user-task-reason.js';
 
-export interface WaitingReasonsQuery {
-  readonly processInstanceKey: string;
-}
-
-export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly WaitState[]> = {
+export const WAITING_REASONS: QueryDefinition<AboutInstance, readonly WaitState[]> = {
   permission: READ_INSTANCES,
   run: (database, query, access) =>
     withCalledWaits(waitingReasons(database, query, access), (processInstanceKey) =>
@@ -51,7 +47,7 @@ export const WAITING_REASONS: QueryDefinition<WaitingReasonsQuery, readonly Wait
  */
 export function waitingReasons(
   database: Database,
-  { processInstanceKey }: WaitingReasonsQuery,
+  { processInstanceKey }: AboutInstance,
   access: Access,
 ): readonly WaitState[] {
   if (!isVisible(database, processInstanceKey, access)) return [];

@@ -1,7 +1,7 @@
 /** Groups the values that were written to an instance's variables by their origin: jobs, messages, signals and clients. */
 import type { Actor } from '@grevy/api';
 import { documentFromEntries, type JsonDocument, type JsonText } from '@grevy/protocol';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../queries/actor.js';
 import { WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';

@@ -6,7 +6,7 @@
 import { type Access, isPermitted, type Permission, withoutMasks } from '@grevy/protocol';
 import type { WithTenantIds } from '../public-read-model.js';
 import type { Queries } from '../queries/queries.js';
-import type { EntityKind, Json, Page, Query, Row } from '../query.js';
+import type { EntityKind, Query } from '../query.js';
 import type { PositionRequest, Request } from './request.js';
 import { ENTITIES } from '../entities/entities.js';
 
@@ -53,25 +53,7 @@ export function toBrokerRequest(request: Request | PositionRequest): BrokerReadM
 }
 
 export function resultOfBrokerResponse(request: BrokerReadModelRequest, response: unknown): unknown {
-  if (request.kind !== 'narrowed') return withAllFields(request, response);
-  return withAllFields(request.request, (response as NarrowedResponse).result);
-}
-
-/** Sets the missing fields of an older broker's rows to null, because clients throw if a field is missing. */
-function withAllFields(request: BrokerReadModelRequest | DataRequest, result: unknown): unknown {
-  if ((request.kind !== 'search' && request.kind !== 'find') || result === undefined || result === null)
-    return result;
-  const { fields } = ENTITIES[request.entity];
-  const newerNames = Object.keys(fields).filter((name) => fields[name]?.isNewer);
-  const completed = (row: Row): Row => {
-    const whole: Record<string, Json> = { ...row };
-    for (const name of newerNames) whole[name] ??= null;
-    return whole;
-  };
-  // A search gives a page, and a request by key gives a row.
-  if (request.kind === 'find') return completed(result as Row);
-  const page = result as Page;
-  return { ...page, items: page.items.map(completed) };
+  return request.kind === 'narrowed' ? (response as NarrowedResponse).result : response;
 }
 
 function readsEverything({ permissions }: Access): boolean {

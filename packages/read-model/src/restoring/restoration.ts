@@ -50,6 +50,15 @@ export class Restoration {
     }
   }
 
+  /** Restores each entry of the state by projecting the event with this intent that the projection has missed. */
+  project<V extends ValueType>(
+    entries: Iterable<StateEntry<V>>,
+    intent: IntentOf<V>,
+    apply: (tables: Tables, event: ProjectedEvent<V>) => void,
+  ): Promise<void> {
+    return this.each(entries, (entry) => apply(this.tables, this.eventOf(entry, intent)));
+  }
+
   /**
    * Yields the keys of the partition's rows that still show an entity as running, although the engine no longer has that entity.
    */

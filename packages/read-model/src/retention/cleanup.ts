@@ -78,8 +78,10 @@ export class Cleanup {
     const { tables } = projection;
     // The difference can be negative, because a purge replaces the tables, whose `writtenRows` then start at 0.
     const addedRows = round === undefined ? 0 : Math.max(0, tables.writtenRows - round.writtenRows);
-    const [bound, startMs] = [this.#pace.boundFor(addedRows), runtime.monotonicMs()];
-    const hasMore = removeExpired(projection, settings.retention, nowMs, bound, this.#sweptMs(wallClockMs));
+    const isBusy = this.#load.recordsPerMs(tables, wallClockMs) > 0;
+    const [bound, startMs] = [this.#pace.boundFor(addedRows, isBusy), runtime.monotonicMs()];
+    const removed = removeExpired(projection, settings.retention, nowMs, bound, this.#sweptMs(wallClockMs));
+    const hasMore = removed !== undefined;
     if (hasMore) {
       write();
       this.#pace.removed(bound, runtime.monotonicMs() - startMs);
@@ -93,7 +95,8 @@ export class Cleanup {
       return this.#pauseBetweenRounds();
     }
     this.#round = { nowMs, writtenRows: tables.writtenRows };
-    return hasMore && addedRows >= FEW_ROWS ? BUSY_CLEANUP_PAUSE_MS : MIN_HOUSEKEEPING_PAUSE_MS;
+    const givesWay = (isBusy && removed === 'instances') || (hasMore && addedRows >= FEW_ROWS);
+    return givesWay ? BUSY_CLEANUP_PAUSE_MS : MIN_HOUSEKEEPING_PAUSE_MS;
   }
 
   #betweenRounds(wallClockMs: number): number {

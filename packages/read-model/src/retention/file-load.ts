@@ -1,4 +1,4 @@
-/** Estimates how many free database pages the current load will fill before the next cleanup run frees more. */
+/** Measures the current load, and estimates how many free database pages it will fill before the next cleanup run frees more. */
 import { LOAD_WINDOW_MS, RECORDS_PER_KEPT_PAGE } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
 
@@ -18,14 +18,17 @@ export class FileLoad {
     this.windowMs = Math.min(periodMs, LOAD_WINDOW_MS);
   }
 
-  neededPages({ statements }: Tables, wallClockMs: number): number {
+  neededPages(tables: Tables, wallClockMs: number): number {
+    return Math.floor((this.recordsPerMs(tables, wallClockMs) * this.periodMs) / RECORDS_PER_KEPT_PAGE);
+  }
+
+  recordsPerMs({ statements }: Tables, wallClockMs: number): number {
     const records = statements.prepared<{ records: number }>(RECORDS).get()?.records ?? 0;
     // Drop samples from the future, which exist if an operator has set the clock back.
     const earlier = this.#samples.filter((sample) => sample.wallClockMs < wallClockMs);
     const start = earlier.findLastIndex((sample) => sample.wallClockMs + this.windowMs <= wallClockMs);
     this.#samples = [...earlier.slice(Math.max(start, 0)), { wallClockMs, records }];
     const [first = { wallClockMs, records }] = this.#samples;
-    const recordsPerMs = (records - first.records) / Math.max(wallClockMs - first.wallClockMs, this.windowMs);
-    return Math.max(0, Math.floor((recordsPerMs * this.periodMs) / RECORDS_PER_KEPT_PAGE));
+    return Math.max(0, records - first.records) / Math.max(wallClockMs - first.wallClockMs, this.windowMs);
   }
 }

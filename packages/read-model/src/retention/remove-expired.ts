@@ -41,7 +41,7 @@ export interface Retention {
  * Removes one batch of expired history. The projection must write its pending changes both before and after this call.
  * @param sweptMs how far the document cleanup has got. A document reference that was released after this time is kept, because
  * the cleanup has not seen it yet.
- * @returns whether there may be more to remove
+ * @returns what was removed, if there may be more to remove
  */
 export function removeExpired(
   projection: Projection,
@@ -49,13 +49,13 @@ export function removeExpired(
   nowMs: number,
   bound = USUAL_BOUND,
   sweptMs = nowMs,
-): boolean {
+): 'instances' | 'rows' | undefined {
   const { database } = projection.tables;
   const hold = retentionHold(database, projection.partitionId);
   const removed = removeExpiredInstances(projection, retention, nowMs, hold, bound);
-  if (removed > 0) return true;
+  if (removed > 0) return 'instances';
   dateReleasedReferences(database, nowMs);
-  return removeExpiredRows(projection, retention, nowMs, hold, sweptMs);
+  return removeExpiredRows(projection, retention, nowMs, hold, sweptMs) ? 'rows' : undefined;
 }
 
 export function auditRetentionOf(

@@ -5,7 +5,7 @@
 import type { Database, SqlRow, SqlValue } from '../storage/sqlite.js';
 
 /**
- * The column values of the last entry that was read. Strings are in hexadecimal, because the SQLite drivers alter some strings,
+ * The column values of the last entry that was read. Strings are in hexadecimal, because the SQLite driver alters some strings,
  * such as those with a NUL character.
  */
 export type Place = readonly (null | number | string)[];

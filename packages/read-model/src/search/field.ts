@@ -95,8 +95,6 @@ export interface Field {
   readonly sortedBy?: string;
   /** The source of the value in results, if it differs from the source for filters and sorting. */
   readonly shown?: Source;
-  /** Whether brokers of the previous minor version lack this field; see `newer`. */
-  readonly isNewer?: true;
   /** Converts a value of the API to its stored form. Undefined if no row can have the value. */
   toSql(value: string | number | boolean, name: string): SqlValue | undefined;
   toJson(value: SqlValue): Json;
@@ -196,11 +194,6 @@ export function json(source: Source, absent: Json): Field {
     ...text(source),
     toJson: (value) => (value === null ? absent : (JSON.parse(String(value)) as Json)),
   };
-}
-
-/** Marks a field that brokers of the previous minor version do not send. It is null in their rows. */
-export function newer(field: Field): Field {
-  return { ...field, isNewer: true };
 }
 
 /** Formats epoch milliseconds as an ISO 8601 date for the API. */

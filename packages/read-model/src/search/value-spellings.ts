@@ -2,7 +2,7 @@
  * The ways in which one JSON value can be stored. Variables are canonical JSON, so strings have one spelling. A number has
  * two if it is whole (`5` and `5.0`), and the properties of an object come in any order.
  */
-import { canonicalJson, isLongDecimal, javaDoubleText } from '@grevy/protocol';
+import { isLongDecimal, javaDoubleText, wholeJson } from '@grevy/protocol';
 import { checkInterruption } from '../storage/interruption.js';
 import type { Database } from '../storage/sqlite.js';
 
@@ -21,8 +21,7 @@ export function addValueFunctions(database: Database): void {
 
 /** Returns the JSON text as a variable with that value would store it. Invalid JSON is returned unchanged. */
 export function storedText(json: string): string {
-  const parsed = canonicalJson(json);
-  return parsed.kind === 'value' && json.slice(parsed.end).trim() === '' ? parsed.text : json;
+  return wholeJson(json) ?? json;
 }
 
 /** Returns all stored texts that have the same value as the given one, which must not be an object or a list. */

@@ -12,6 +12,7 @@ import {
   type Key,
   keyToText,
 } from '@grevy/protocol';
+import { append } from '@grevy/protocol/grouping';
 import { MAX_ERASED_INSTANCES } from '../limits.js';
 import type { CaseInstance } from '../queries/erasure/case-parts.js';
 import { keyOf } from '../queries/result-rows.js';
@@ -54,9 +55,7 @@ export async function selectCases(
     const keys = page.filter((key) => !found.has(key));
     for (const instance of await readModel.ask('case-instances', { keys }, FULL_ACCESS)) {
       found.add(instance.key);
-      const members = cases.get(instance.root) ?? [];
-      members.push(instance);
-      cases.set(instance.root, members);
+      append(cases, instance.root, instance);
     }
     if (found.size > MAX_ERASED_INSTANCES && cases.size > 1) {
       throw new QueryError(

@@ -24,6 +24,8 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'instanceRestarts', name: 'restoredProgress', definition: 'TEXT' },
   { table: 'instanceRestarts', name: 'restoredActivities', definition: 'TEXT' },
   { table: 'instanceRestarts', name: 'notice', definition: 'TEXT' },
+  { table: 'instanceRestarts', name: 'lockedKey', definition: 'TEXT' },
+  { table: 'terminatingElements', name: 'timers', definition: 'TEXT' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

@@ -4,7 +4,6 @@
  */
 import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { closedFilesReleased } from './file-release.js';
 
 /** Whether an error means that the file is corrupt or is not a database. */
 export function isDamage(error: unknown): boolean {
@@ -58,12 +57,6 @@ export function replaceReadModel(
 /** Removes a file that nobody has open, with its write-ahead log. */
 export function removeDatabase(file: string): void {
   for (const part of ['', '-wal', '-shm']) rmSync(file + part, { force: true });
-}
-
-/** Like `removeDatabase`, but for a file that this thread has just closed. */
-export async function removeClosedDatabase(file: string): Promise<void> {
-  await closedFilesReleased();
-  removeDatabase(file);
 }
 
 /** The damaged file whose history has yet to be saved; undefined if there is none. */

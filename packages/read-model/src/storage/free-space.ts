@@ -7,7 +7,6 @@ import {
   MIN_RELEASED_PAGES,
   PAGES_PER_CLEANUP,
 } from '../limits.js';
-import { closedFilesReleased } from './file-release.js';
 import { openDatabase } from './open-database.js';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
@@ -60,9 +59,7 @@ export async function makeShrinkable(file: string, requireSpace?: RequireSpace):
   } finally {
     database.close();
   }
-  await closedFilesReleased();
-  // Remove SQLite's side files, which a closed connection may leave until it is garbage collected. No data is lost, because the
-  // write-ahead log is empty.
+  // Remove SQLite's side files, which belong to the old file. No data is lost, because the write-ahead log is empty.
   for (const part of ['-wal', '-shm']) rmSync(file + part, { force: true });
   renameSync(copy, file);
   // The copy has no write-ahead log yet, and only a writing connection can create one.

@@ -1,5 +1,5 @@
 /**
- * Interrupts the query that this thread is running (ADR 273). Neither driver offers `sqlite3_interrupt`, so a query is checked
+ * Interrupts the query that this thread is running (ADR 273). Node.js does not offer `sqlite3_interrupt`, so a query is checked
  * before each statement, for each row that it returns, and whenever SQLite calls back from a condition.
  */
 
@@ -9,24 +9,15 @@ export type InterruptionCheck = (statementLength: number) => void;
 let current: { readonly check: InterruptionCheck; reason?: unknown } | undefined;
 
 /**
- * Returns SQL that calls a function which returns 1 or throws, and that aborts the statement if it throws. Node.js 22.13 ignores
- * the exception and continues with null. So the SQL turns null into an integer overflow, which aborts the statement with every
- * driver.
- */
-export function abortingCall(name: string): string {
-  return `abs(coalesce(${name}(), 1 << 63))`;
-}
-
-/**
  * SQL conditions that check for an interruption and are always true. The first checks every row and is meant for expensive rows;
  * the second checks about every 64th row.
  */
-export const CHECK_INTERRUPTION = abortingCall('checkInterruption');
+export const CHECK_INTERRUPTION = 'checkInterruption()';
 export const SAMPLE_INTERRUPTION = `(random() & 63 OR ${CHECK_INTERRUPTION})`;
 
 /**
  * Runs a query that `check` can interrupt.
- * @throws the error of `check`, even if a driver or the query has replaced or dropped it
+ * @throws the error of `check`, even if SQLite or the query has replaced or dropped it
  */
 export function interruptibly<Result>(check: InterruptionCheck, query: () => Result): Result {
   const running: typeof current = { check };

@@ -27,7 +27,7 @@ export function limitingStatements(database: Database, countInput: (length: numb
     const all = (...parameters: readonly SqlValue[]): Row[] => {
       const count = resultCounter();
       const running = begin(parameters);
-      // If an iteration fails, both SQLite drivers throw the same error again at the statement's next use. So the prepared
+      // If an iteration fails, `node:sqlite` throws the same error again at the statement's next use. So the prepared
       // statement is cached only after a success.
       statement = undefined;
       const rows = Array.from(running.iterate(...parameters), (row) => {

@@ -3,7 +3,7 @@
  * result, but conditions with `IS_READ` call back into JavaScript, which counts the rows.
  */
 import { MAX_QUICKLY_READ_ROWS, MAX_ROWS_WITHOUT_SCAN, MAX_TRIED_ROWS } from '../limits.js';
-import { abortingCall, checkInterruption } from './interruption.js';
+import { checkInterruption } from './interruption.js';
 import type { Database } from './sqlite.js';
 
 /** Signals that the search has to be repeated on a thread where it does not block short queries. */
@@ -20,7 +20,7 @@ export class Scan extends LongSearch {}
  */
 const ROWS_PER_CALL = 64;
 
-const COUNT_ROWS = abortingCall('countRows');
+const COUNT_ROWS = 'countRows()';
 
 /**
  * An always-true SQL condition that estimates how many rows a query reads. It must come first in the WHERE clause, so that it

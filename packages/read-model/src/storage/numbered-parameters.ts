@@ -1,6 +1,6 @@
 /**
- * Statements with numbered parameters (`?1`). The `node:sqlite` of Node.js 22.13 to 22.19 and 24.0 to 24.6 does not bind
- * them to positional arguments, so on every version they are replaced by plain ones, with the arguments repeated.
+ * Statements with numbered parameters (`?1`). Several of them can share one list of arguments, but `node:sqlite` rejects an
+ * argument beyond a statement's highest number. So the parameters are replaced by plain ones, and each gets its own argument.
  */
 
 export interface PlainStatement {

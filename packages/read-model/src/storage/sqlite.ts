@@ -1,10 +1,6 @@
-/**
- * Connects to SQLite, through the module of Node.js if that is recent enough and otherwise through a package with the same
- * interface (ADR 48). No other file knows which of the two is used.
- */
-import { createRequire } from 'node:module';
+/** Connects to the SQLite of Node.js (ADR 48). */
+import { DatabaseSync } from 'node:sqlite';
 import { MIN_SQLITE_VERSION } from '../limits.js';
-import { releaseClosedFiles } from './file-release.js';
 import { withPlainParameters } from './numbered-parameters.js';
 import { isPlannerError, withoutMultiIndexOr } from './planner-error.js';
 
@@ -33,57 +29,18 @@ export interface Database {
   close(): void;
 }
 
-interface SqliteModule {
-  readonly DatabaseSync: new (file: string, options: { readonly readOnly: boolean }) => Database;
-}
-
-const requireModule = createRequire(import.meta.url);
-const builtIn = loadBuiltIn();
-const { DatabaseSync } = builtIn ?? (requireModule('@photostructure/sqlite') as SqliteModule);
-
 /**
  * Opens a connection.
- * @throws {Error} of SQLite when the file cannot be opened or is not a database
+ * @throws {Error} if SQLite is too old, or if the file cannot be opened or is not a database
  */
 export function connect(file: string, readOnly: boolean): Database {
-  const database = new DatabaseSync(file, { readOnly });
-  const connection: Database = {
+  checkVersion(process.versions.sqlite ?? '0');
+  const database = new DatabaseSync(file, { readOnly }) as Database;
+  return {
     exec: (sql) => database.exec(sql),
     prepare: (sql) => prepare(database, sql),
     function: (name, call) => database.function(name, call),
     close: () => database.close(),
-  };
-  return builtIn === undefined && process.platform === 'win32' ? releasingFile(connection) : connection;
-}
-
-/**
- * Wraps a connection so that callers get handles in place of native statements. A statement that a caller keeps then cannot hold
- * the file open after `close`.
- */
-function releasingFile(database: Database): Database {
-  let statements = new WeakMap<Statement, Statement>();
-  return {
-    ...database,
-    prepare<Row>(sql: string) {
-      const native = (): Statement<Row> => {
-        const statement = statements.get(handle);
-        if (statement === undefined) throw new Error('Database connection is closed');
-        return statement as Statement<Row>;
-      };
-      const handle: Statement<Row> = {
-        run: (...given) => native().run(...given),
-        get: (...given) => native().get(...given),
-        all: (...given) => native().all(...given),
-        iterate: (...given) => native().iterate(...given),
-      };
-      statements.set(handle, database.prepare(sql));
-      return handle;
-    },
-    close() {
-      database.close();
-      statements = new WeakMap();
-      releaseClosedFiles();
-    },
   };
 }
 
@@ -109,18 +66,12 @@ function compile<Row>(database: Database, sql: string): Statement<Row> {
   }
 }
 
-/** Node.js warns that its SQLite module is experimental. That warning is of no use to the operator of a server. */
-function loadBuiltIn(): SqliteModule | undefined {
+/** A distribution may build Node.js with an older SQLite than the official build has. */
+function checkVersion(version: string): void {
   // Versions are compared as padded strings, because a numeric collation would load ICU's tables and delay the start.
-  const sortable = (version: string): string => version.replace(/\d+/g, (part) => part.padStart(4, '0'));
-  if (sortable(process.versions.sqlite ?? '0') < sortable(MIN_SQLITE_VERSION)) return undefined;
-  const { emitWarning } = process;
-  process.emitWarning = () => undefined;
-  try {
-    return requireModule('node:sqlite') as SqliteModule;
-  } catch {
-    return undefined;
-  } finally {
-    process.emitWarning = emitWarning;
-  }
+  const sortable = (text: string): string => text.replace(/\d+/g, (part) => part.padStart(4, '0'));
+  if (sortable(version) < sortable(MIN_SQLITE_VERSION))
+    throw new Error(
+      `Grevy needs SQLite ${MIN_SQLITE_VERSION} or newer, and this Node.js has ${version}. Install Node.js from https://nodejs.org.`,
+    );
 }

@@ -100,7 +100,7 @@ export class QueryThread {
     }).finally(() => signal?.removeEventListener('abort', cancel));
   }
 
-  /** Interrupts the running query. Terminating the worker while SQLite calls back would abort the process on Node.js 20. */
+  /** Interrupts the running query. Terminating the worker while SQLite calls back can abort the process. */
   async close(): Promise<void> {
     this.#end(new ReadModelUnavailableError('The read model is closed.'));
     this.#worker.ref();

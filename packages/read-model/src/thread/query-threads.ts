@@ -102,7 +102,7 @@ export class QueryThreads {
   }
 
   /**
-   * Closes a database file by ending all query threads, which releases the file with any SQLite driver. That is expensive, but
+   * Closes a database file by ending all query threads, which releases the file. That is expensive, but
    * files are closed too rarely for it to matter.
    */
   async #close(queries: FileQueries): Promise<void> {

@@ -1,6 +1,7 @@
 /** Combines the reports of all processes that run connectors into what one caller may see. */
 import type { ConnectorOverview, InboundConnectorStatus, ReportedListener } from '@grevy/api';
 import { type Access, hasAccessToTenant, isPermitted } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { CONNECTOR_REPORT_TIMEOUT_MS, MAX_SHOWN_INBOUND_EVENTS } from '../limits.js';
 import type { AgedConnectorReport } from './connector-reports.js';
 
@@ -8,8 +9,6 @@ interface Replica {
   readonly report: AgedConnectorReport;
   readonly listener: ReportedListener;
 }
-
-export const NOT_RUNNING = 'The process that ran this connector has stopped, or cannot reach the server.';
 
 export function connectorOverviewOf(all: readonly AgedConnectorReport[], access: Access): ConnectorOverview {
   const reports = all.filter(
@@ -57,7 +56,7 @@ function processAndTypeOf({ listener }: Replica): string {
 function statusOf(replicas: readonly [Replica, ...Replica[]], access: Access): InboundConnectorStatus {
   const { type, tenantId, processDefinitionId, elements } = replicas[0].listener;
   const problems = replicas.flatMap(({ report, listener }) => {
-    const problem = isRunning(report) ? listener.problem : NOT_RUNNING;
+    const problem = isRunning(report) ? listener.problem : errorMessageOf('CONNECTOR_NOT_RUNNING');
     return problem === undefined ? [] : [{ host: report.host, problem }];
   });
   const events = replicas

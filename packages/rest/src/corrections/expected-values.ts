@@ -10,7 +10,6 @@ import { givenKey } from '@grevy/gateway';
 import { CorrectionError, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
 import { isLongDecimal } from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
-import { groupBy } from '@grevy/protocol/group-by';
 import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import type { Call } from '../call.js';
 import { forbidden, invalidArgument } from '../problem.js';
@@ -18,6 +17,10 @@ import { seesAllValues, shownVariables } from './shown-variables.js';
 
 const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
+/**
+ * Returns the edits with the expected values that the engine can compare.
+ * @param dryRun finds the stored values. It is forced, so that no other rejection hides that a value is not the expected one.
+ */
 export async function editsForEngine(
   requested: Read<typeof variableEdits>,
   intent: CorrectionError['intent'],
@@ -28,8 +31,7 @@ export async function editsForEngine(
     ({ path, unset, expected, value = unset === true ? undefined : expected, scopeKey }) => ({
       path,
       value,
-      // An edit whose new value equals its expected value only checks that value. Clients send checks in this form, because a
-      // Grevy 1.6 server cannot check a value without setting one.
+      // An edit whose new value equals its expected value only checks that value.
       comparesOnly: expected !== undefined && value === expected,
       expected,
       scopeKey: scopeKey === undefined ? undefined : givenKey(scopeKey),
@@ -38,7 +40,7 @@ export async function editsForEngine(
   if (edits.every(({ expected }) => expected === undefined) || seesAllValues(call)) return edits;
   const report = await dryRun(edits.map((edit) => ({ ...edit, expected: undefined })));
   const variables = await shownVariables(report.variables, {}, call);
-  const targets = groupBy(report.edits, ({ edit }) => edit);
+  const targets = Map.groupBy(report.edits, ({ edit }) => edit);
   return edits.map((edit, index) => {
     const { path, expected } = edit;
     if (expected === undefined) return edit;

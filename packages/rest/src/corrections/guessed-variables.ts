@@ -1,7 +1,6 @@
 /** Finds the variables in which a correction request overwrites a masked value, which the caller cannot see (spec 13 §9.7). */
 import { documentEntries, MAX_PATH_STEPS } from '@grevy/protocol';
 import type { CorrectionReport } from '@grevy/protocol/correction-report';
-import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 import type { SentValues, ShownVariable } from './shown-variables.js';
 
@@ -12,14 +11,17 @@ import type { SentValues, ShownVariable } from './shown-variables.js';
 export function guessedVariables(
   { edits }: CorrectionReport,
   variables: readonly (ShownVariable | undefined)[],
-  { variables: global, localVariables = [] }: SentValues,
+  { edits: sent = [], variables: global, localVariables = [] }: SentValues,
 ): readonly (string | undefined)[] {
   const documents = [global ?? [], localVariables.map((local) => local.variables)].flat();
-  const wholes = groupBy(
+  const wholes = Map.groupBy(
     documents.flatMap((document) => documentEntries(document)),
     ([name]) => name,
   );
   return edits.flatMap(({ edit, part }) => {
+    const own = edit === undefined ? undefined : sent[edit];
+    // An edit that only compares overwrites nothing, and is rejected if it expects the real value of a mask.
+    if (own !== undefined && own.value === undefined && own.unset !== true) return [];
     const variable = part && variables[part.variable];
     if (part === undefined || variable === undefined) return [undefined];
     const { name, before } = variable;

@@ -1,4 +1,5 @@
 /** The variables of the engine's report, with the values that the caller may see (spec 13 §9.7). */
+import type { Read, variableEdits } from '@grevy/api';
 import {
   documentEntries,
   documentFromEntries,
@@ -9,7 +10,6 @@ import {
   keyToText,
 } from '@grevy/protocol';
 import type { ReportedVariable } from '@grevy/protocol/correction-report';
-import { groupBy } from '@grevy/protocol/group-by';
 import { JsonTree } from '@grevy/protocol/json-tree';
 import { PLACEHOLDER } from '@grevy/protocol/masked-placeholder';
 import { parseVariablePath, type PathStep } from '@grevy/protocol/variable-path';
@@ -19,7 +19,8 @@ export const HIDDEN = jsonString(PLACEHOLDER);
 
 /** The fields of a correction or edit request that can contain variable values. */
 export interface SentValues {
-  readonly edits?: readonly { readonly path: string; readonly value: JsonText | undefined }[] | undefined;
+  readonly edits?:
+    readonly Pick<Read<typeof variableEdits>[number], 'path' | 'value' | 'unset'>[] | undefined;
   readonly variables?: JsonDocument | undefined;
   readonly localVariables?: readonly { readonly variables: JsonDocument }[] | undefined;
 }
@@ -73,7 +74,7 @@ export async function shownVariables(
 ): Promise<readonly (ShownVariable | undefined)[]> {
   const readable = variables.filter(({ bpmnProcessId }) => mayRead(call, bpmnProcessId));
   const shown = new Map<ReportedVariable, ShownVariable>();
-  for (const [key, ofInstance] of groupBy(readable, ({ processInstanceKey }) => processInstanceKey)) {
+  for (const [key, ofInstance] of Map.groupBy(readable, ({ processInstanceKey }) => processInstanceKey)) {
     const values = ofInstance.map(({ name, before, after = null }) => ({ name, before, after }));
     const processInstanceKey = keyToText(key);
     const query = { processInstanceKey, variables: values, given: sentValues(request) };

@@ -1,6 +1,6 @@
 /** Decides which documents belong to removed process instances and messages, and which of them nothing else refers to (ADR 125). */
 import { FULL_ACCESS } from '@grevy/protocol';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import {
   digestOf,
   type DocumentReference,

@@ -1,4 +1,5 @@
 /** The document stores of a server, and the limits of uploads. */
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { invalidArgument } from '../problem.js';
 import type { DocumentQuotas } from './document-quota.js';
 import type { DocumentStore } from './document-store.js';
@@ -24,7 +25,7 @@ export function storeOf({ stores, defaultStoreId }: DocumentStores, storeId?: st
   const store = stores.find(({ id }) => id === wanted);
   if (store !== undefined) return store;
   const known = stores.map(({ id }) => id).join(', ');
-  throw invalidArgument(`Document store with id '${storeId ?? ''}' does not exist; known are: ${known}`);
+  throw invalidArgument(errorMessageOf('UNKNOWN_DOCUMENT_STORE', storeId ?? '', known));
 }
 
 /** Returns one store for each distinct storage. Several store IDs may share a storage. */

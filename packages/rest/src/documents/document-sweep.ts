@@ -50,13 +50,7 @@ export async function removeAbandonedUploads(
     const isOld = ((chargeOfName(name) ?? instanceOfName(name))?.uploadedMs ?? Infinity) < beforeMs;
     if (isOld && !keys.has(partsOfName(name).key)) await storage.remove('expiries', name);
   }
-  const chunksByKey = new Map<string, string[]>();
-  for (const name of await storage.list('chunks')) {
-    const { key } = partsOfName(name);
-    const names = chunksByKey.get(key) ?? [];
-    names.push(name);
-    chunksByKey.set(key, names);
-  }
+  const chunksByKey = Map.groupBy(await storage.list('chunks'), (name) => partsOfName(name).key);
   for (const [key, names] of chunksByKey) {
     if (stopped.aborted) return;
     // A document that has an entry and the chunks of only one upload has nothing to clean up. This is the usual case, and it is

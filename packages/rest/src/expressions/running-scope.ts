@@ -1,10 +1,11 @@
 /** The running process instance or element instance in which an expression is evaluated, as the read model shows it to the caller. */
 import { MAX_PAGE_ITEMS, type ProcessInstance } from '@grevy/api';
-import type { Filter, PageRequest } from '@grevy/read-model';
+import type { PageRequest } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { foundVariables } from '../operations/variables.js';
 import { READS_INSTANCES, readOrRefuse } from '../permissions.js';
 import { notFound } from '../problem.js';
+import { allOf, is, isIn } from '../conditions.js';
 
 export interface RunningScope {
   readonly scopeKey: string;
@@ -40,18 +41,11 @@ export async function variablesOfScope(
   names: readonly string[],
   call: Call,
 ): Promise<ReadonlyMap<string, string>> {
-  const filter: Filter = {
-    kind: 'all',
-    filters: [
-      {
-        kind: 'field',
-        field: 'processInstanceKey',
-        comparison: { operator: '$eq', value: instance.processInstanceKey },
-      },
-      { kind: 'field', field: 'effectiveIn', comparison: { operator: '$eq', value: scopeKey } },
-      { kind: 'field', field: 'unindexedName', comparison: { operator: '$in', value: names } },
-    ],
-  };
+  const filter = allOf(
+    is('processInstanceKey', instance.processInstanceKey),
+    is('effectiveIn', scopeKey),
+    isIn('unindexedName', names),
+  );
   const values = new Map<string, string>();
   let page: PageRequest = { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS };
   for (;;) {

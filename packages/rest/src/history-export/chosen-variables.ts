@@ -2,7 +2,8 @@
 import type { Variable } from '@grevy/api';
 import { documentEntries, type JsonDocument } from '@grevy/protocol';
 import { HIDDEN, variablesOfPath } from '@grevy/read-model';
-import { type HistoryReader, isAmong } from './history-reader.js';
+import type { HistoryReader } from './history-reader.js';
+import { isIn } from '../conditions.js';
 
 /**
  * The ways to read a dotted name such as `customer.city`: as a variable of that whole name, or as the field `city` of the
@@ -39,7 +40,7 @@ export class ChosenVariables {
   ): Promise<ChosenVariables> {
     const chosen = new ChosenVariables(reader);
     if (names.length === 0) return chosen;
-    const conditions = [isAmong('unindexedName', names), isAmong('scopeKey', processInstanceKeys)];
+    const conditions = [isIn('unindexedName', names), isIn('scopeKey', processInstanceKeys)];
     for await (const page of reader.partsOf('variables', processInstanceKeys, conditions)) {
       for (const each of page) chosen.#variables.set(`${each.processInstanceKey} ${each.name}`, each);
     }

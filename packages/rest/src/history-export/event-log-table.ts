@@ -4,9 +4,10 @@
  */
 import { knownDate } from '@grevy/api/unknown-date';
 import type { ElementInstance, ProcessInstance } from '@grevy/api';
-import { type HistoryReader, isAmong } from './history-reader.js';
+import type { HistoryReader } from './history-reader.js';
 import { stateOf } from './instance-table.js';
 import { cellsOf, type Columns, type Table } from './table.js';
+import { isIn } from '../conditions.js';
 
 interface LoggedEvent {
   readonly instance: ProcessInstance;
@@ -75,7 +76,7 @@ export const EVENT_LOG_TABLE: Table = {
     const byKey = new Map(instances.map((each) => [each.processInstanceKey, each]));
     // The search below sorts by end date. Element instances that ended in the same millisecond are sorted by key, which is the
     // order in which they started.
-    const completed = [isAmong('state', ['COMPLETED'])];
+    const completed = [isIn('state', ['COMPLETED'])];
     for await (const page of reader.partsOf('element-instances', [...byKey.keys()], completed, ['endDate'])) {
       const elements = page.filter(({ type }) => IS_LOGGED[type]);
       const { resources, completers } = await resourcesOf(elements, reader);
@@ -102,7 +103,7 @@ async function resourcesOf(
   const partsOf = <Kind extends 'user-tasks' | 'jobs'>(kind: Kind, owners: readonly ElementInstance[]) => {
     const instanceKeys = new Set(owners.map(({ processInstanceKey }) => processInstanceKey));
     const elementKeys = owners.map(({ elementInstanceKey }) => elementInstanceKey);
-    return reader.partsOf(kind, [...instanceKeys], [isAmong('elementInstanceKey', elementKeys)]);
+    return reader.partsOf(kind, [...instanceKeys], [isIn('elementInstanceKey', elementKeys)]);
   };
   const isUserTask = ({ type }: ElementInstance) => type === 'USER_TASK';
   const others = elements.filter((each) => !isUserTask(each));

@@ -11,6 +11,7 @@ import type {
 import type { Access } from '@grevy/protocol';
 import type { EntityKind, Page, ReadModel } from '@grevy/read-model';
 import { EXPORTED_INSTANCES_PER_SEARCH, EXPORTED_ROWS_PER_SEARCH } from '../limits.js';
+import { allOf, isIn } from '../conditions.js';
 
 type InstancePart = 'audit-logs' | 'element-instances' | 'jobs' | 'user-tasks' | 'variables';
 
@@ -73,7 +74,7 @@ export class HistoryReader {
     const limit = EXPORTED_ROWS_PER_SEARCH;
     let page: PageRequest = { kind: 'offset', from: 0, limit };
     for (let keys = processInstanceKeys; keys.length > 0;) {
-      const filter = { kind: 'all', filters: [isAmong('processInstanceKey', keys), ...conditions] } as const;
+      const filter = allOf(isIn('processInstanceKey', keys), ...conditions);
       const { items, endCursor }: Page<RowOf<Kind>> = await this.#search(kind, filter, order, page);
       yield items;
       const last: RowOf<InstancePart> | undefined = items[limit - 1];
@@ -92,9 +93,9 @@ export class HistoryReader {
     const instanceKeys = new Set(completed.map(({ processInstanceKey }) => processInstanceKey));
     const taskKeys = completed.map(({ userTaskKey }) => userTaskKey);
     const conditions = [
-      isAmong('entityKey', taskKeys),
-      isAmong('operationType', ['COMPLETE']),
-      isAmong('result', ['SUCCESS']),
+      isIn('entityKey', taskKeys),
+      isIn('operationType', ['COMPLETE']),
+      isIn('result', ['SUCCESS']),
     ];
     const completers = new Map<string, string | null>();
     for await (const entries of this.partsOf('audit-logs', [...instanceKeys], conditions))
@@ -121,10 +122,6 @@ export class HistoryReader {
 /** Returns whether the instance's start is known. The rows of the read model have this field, although the API type omits it. */
 export function hasKnownStart(instance: ProcessInstance): boolean {
   return !('isStartDateExact' in instance) || instance.isStartDateExact !== false;
-}
-
-export function isAmong(field: string, value: readonly string[]): Filter {
-  return { kind: 'field', field, comparison: { operator: '$in', value } };
 }
 
 function limitsEndDate(filter: Filter): boolean {

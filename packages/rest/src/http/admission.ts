@@ -1,6 +1,7 @@
 /** Identifies the caller of a request by its header, its cookie with a token, or its session (spec 32 §2). */
 import type { IncomingHttpHeaders } from 'node:http';
 import { bearerTokenOf, type GatewayServices, type Identified, isApiProtected } from '@grevy/gateway';
+import { ADMIN_ROLE_ID } from '@grevy/identity';
 import { ALL_PERMISSIONS } from '@grevy/protocol';
 import type { SignIn } from '../call.js';
 import { authorizedComponents, mayOpen } from '../components.js';
@@ -62,7 +63,11 @@ export class Admission {
     // Browsers get no `Basic` challenge, because they would show their own dialog in front of the page's sign-in form.
     const isFromBrowser =
       PAGE_HEADER in headers || 'cookie' in headers || headers.accept === 'text/event-stream';
-    const challenge = isFromBrowser ? 'Form realm="Grevy"' : 'Basic realm="Grevy", charset="UTF-8"';
+    const lacksAdministrator = this.gateway.identity.data?.memberships.every(
+      ({ containerType, containerId }) => containerType !== 'ROLE' || containerId !== ADMIN_ROLE_ID,
+    );
+    const form = `Form realm="Grevy"${lacksAdministrator === true ? ', administrator="none"' : ''}`;
+    const challenge = isFromBrowser ? form : 'Basic realm="Grevy", charset="UTF-8"';
     return new Problem(401, problem.title, problem.message, { 'www-authenticate': challenge });
   }
 

@@ -1,15 +1,24 @@
 /**
- * Adapts two responses for older Java clients, which cannot read them in the form of API version 8.9. Clients up to 8.8 expect no
- * body after the deletion of a resource. Clients up to 8.9 expect numeric process keys even for a decision that was evaluated
- * outside a process.
+ * Adapts paths and responses for older Java clients. The client 8.5 calls its few operations below `/v1`. Clients up to 8.7 reject
+ * a topology with the fields of later versions. Clients up to 8.8 expect no body after the deletion of a resource. Clients up to
+ * 8.9 expect numeric process keys even for a decision that was evaluated outside a process.
  */
 import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';
-import { readableToCommandLine } from './older-command-lines.js';
 
 const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.(\d)\./;
 /** The value that records use for a missing key. */
 const NO_KEY = '-1';
+const PATH_OF_8_5 = /^\/v1(?=\/topology$|\/user-tasks\/\d+(\/(assignment|assignee|completion))?$)/;
+const TOPOLOGY_FIELDS_OF_8_7 = [
+  ...['brokers', 'clusterSize', 'partitionsCount', 'replicationFactor', 'gatewayVersion'],
+  ...['nodeId', 'host', 'port', 'partitions', 'version', 'partitionId', 'role', 'health'],
+];
+
+/** Returns the path below `/v2` for an operation of API version 8.5, and any other path unchanged. */
+export function currentPathOf(pathname: string): string {
+  return pathname.replace(PATH_OF_8_5, '/v2');
+}
 
 export function readableTo(
   userAgent: string | undefined,
@@ -17,8 +26,9 @@ export function readableTo(
   response: RestResponse,
 ): RestResponse {
   const minorVersion = JAVA_CLIENT.exec(userAgent ?? '')?.[2];
-  if (response === undefined) return response;
-  if (minorVersion === undefined) return readableToCommandLine(userAgent ?? '', path, response);
+  if (response === undefined || minorVersion === undefined) return response;
+  if (path === '/topology' && Number(minorVersion) < 8)
+    return JSON.parse(JSON.stringify(response, TOPOLOGY_FIELDS_OF_8_7)) as object;
   if (path === '/resources/{resourceKey}/deletion') return minorVersion === '9' ? response : undefined;
   if (!path.startsWith('/decision-instances/')) return response;
   if (!('items' in response) || !Array.isArray(response.items)) return withKeys(response);

@@ -2,12 +2,12 @@
 import { Readable } from 'node:stream';
 import { type Components, MAX_TEXT_LENGTH, object, type Place, type Schema, type Shape } from '@grevy/api';
 import { canonicalJson, type JsonText, MAX_NUMBER_LENGTH } from '@grevy/protocol';
+import { decodeText, withUtf8Escapes } from '@grevy/protocol/text';
 import { MAX_UPLOAD_PARTS } from '../limits.js';
 import { badRequest, Problem } from '../problem.js';
 import { readUpload, type Upload } from './upload.js';
 
 const REQUEST_BODY = 'The request body';
-const UTF_8 = new TextDecoder('utf-8', { fatal: true });
 
 export interface RequestBody {
   readonly contentType: string;
@@ -117,9 +117,21 @@ export function parseJson(bytes: Uint8Array, subject: string): JsonText | undefi
   }
 }
 
+/**
+ * Parses a URL-encoded form or a query.
+ * @throws Problem if it is not UTF-8
+ */
+export function formFields(form: string | Uint8Array, subject: string): URLSearchParams {
+  try {
+    return new URLSearchParams(withUtf8Escapes(typeof form === 'string' ? form : decodeText(form, 'utf-8')));
+  } catch {
+    throw badRequest(`${subject} is not encoded as UTF-8`);
+  }
+}
+
 function utf8Text(bytes: Uint8Array, subject: string): string {
   try {
-    return UTF_8.decode(bytes);
+    return decodeText(bytes, 'utf-8');
   } catch {
     throw badRequest(`${subject} is not encoded as UTF-8`);
   }

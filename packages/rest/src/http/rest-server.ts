@@ -53,13 +53,14 @@ import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
 import { GracefulShutdown } from './graceful-shutdown.js';
 import { locationOf, withoutContextPath } from './location.js';
-import { readableTo } from './older-clients.js';
+import { currentPathOf, readableTo } from './older-clients.js';
 import { Pages } from './pages.js';
 import { isFromThisMachine, peerOf } from './peer.js';
 import { withoutPhysicalTenant } from './physical-tenant.js';
 import { publicAddressOf, type PublicAddressSettings } from './public-address.js';
 import { ReceivedBody } from './received-body.js';
 import { RecentCommands } from './recent-commands.js';
+import { formFields } from './request-body.js';
 import { sendResponse, sendProblem } from './responses.js';
 import { Router } from './router.js';
 import { sandbox } from './sandbox.js';
@@ -300,7 +301,8 @@ export class RestServer {
           });
         },
       });
-      const served = await operation.serve({ pathValues, query: searchParams, body }, call);
+      const query = url.search.includes('%') ? formFields(url.search, 'The query') : searchParams;
+      const served = await operation.serve({ pathValues, query, body }, call);
       const answer = readableTo(request.headers['user-agent'], operation, served);
       if (operation.path === '/topology')
         response.setHeader(INSTALLATION_HEADER, installationIdOf(this.services.gateway.bus.topology()));
@@ -370,7 +372,7 @@ export class RestServer {
   }
 
   #operationOf({ incoming: { request }, url, address }: BrowserRequest) {
-    const pathname = withoutPhysicalTenant(url.pathname, request.headers);
+    const pathname = currentPathOf(withoutPhysicalTenant(url.pathname, request.headers));
     if (isMcpPath(pathname))
       return { operation: mcpOperation(pathname, request, this.settings.hasMcp), pathValues: [] };
     const parts = pathname.startsWith(`${ROOT}/`) ? decodedParts(pathname.slice(ROOT.length + 1)) : undefined;

@@ -1,6 +1,6 @@
 /** Parses a `multipart/form-data` body into its files and text fields. The body has already been received in full. */
 import { MAX_TEXT_LENGTH } from '@grevy/api';
-import { MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
+import { formText, MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
 import { MAX_UPLOAD_PARTS } from '../limits.js';
 
 export interface UploadedFile {
@@ -25,8 +25,9 @@ export async function readUpload(contentType: string, bytes: Uint8Array): Promis
   const parts = await readWholeForm(contentType, bytes, MAX_UPLOAD_PARTS, tooManyParts);
   const files: UploadedFile[] = [];
   const texts = new Map<string, string>();
-  for (const { name, fileName, content } of parts) {
-    if (fileName === undefined) texts.set(name, content.toString());
+  for (const { name, fileName, headers, content } of parts) {
+    if (fileName === undefined)
+      texts.set(name, formText(content, `the field '${name}'`, headers['content-type']));
     else files.push({ field: name, fileName, content });
   }
   const { length } = texts.get('tenantId') ?? '';

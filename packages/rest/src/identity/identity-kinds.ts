@@ -45,7 +45,10 @@ export const IDENTITY_KINDS: Readonly<Record<IdentityValueType, IdentityKind>> =
     plural: 'mapping-rules',
     idName: 'mappingRuleId',
     resource: mappingRuleResource,
-    rowsOf: ({ mappingRules }) => mappingRules.map((rule) => rowOf(rule.mappingRuleId, { ...rule })),
+    rowsOf: ({ mappingRules }) =>
+      mappingRules.map(({ mappingRuleId, name, claimName, claimValue }) =>
+        rowOf(mappingRuleId, { mappingRuleId, name, claimName, claimValue }),
+      ),
   },
   AUTHORIZATION: {
     plural: 'authorizations',

@@ -6,7 +6,7 @@ import type { Filter, UserTask, RowOf } from '@grevy/api';
 import { keyInText } from '@grevy/api/search';
 import type { Cases, CasesQuery, EntityKind, Page, SortField } from '@grevy/read-model';
 import { MAX_FOUND_TASKS } from '../limits.js';
-import { anyOf, is, isIn } from './views.js';
+import { anyOf, is, isIn } from '../conditions.js';
 
 /** Searches the read model with the caller's access. It stops counting the matches at `maxTotal`. */
 export type Search = <Kind extends EntityKind>(

@@ -3,7 +3,8 @@ import type { Filter, Inbox, InboxCount, InboxRequest, InboxView } from '@grevy/
 import { MAX_INBOX_COUNT } from '../limits.js';
 import { type Search, type SearchCases, textFilter, withCases } from './cases.js';
 import { indexedOrderOf, tasksInOrder } from './order.js';
-import { allOf, conditionsOf, viewFilters } from './views.js';
+import { conditionsOf, viewFilters } from './views.js';
+import { allOf } from '../conditions.js';
 
 export async function readInbox(
   request: InboxRequest & { readonly searchDepth: number | undefined },

@@ -2,7 +2,8 @@
 import type { Filter, InboxRequest, InboxSort, InboxView, UserTask } from '@grevy/api';
 import type { SortField } from '@grevy/read-model';
 import type { Search } from './cases.js';
-import { allOf, isInTime, isOverdue } from './views.js';
+import { isInTime, isOverdue } from './views.js';
+import { allOf } from '../conditions.js';
 
 const BY_PRIORITY: readonly SortField[] = [
   { field: 'priority', order: 'DESC' },

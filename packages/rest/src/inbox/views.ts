@@ -1,18 +1,7 @@
 /** The search filters that select the user tasks for each view of the inbox, and for the user's own filter criteria. */
-import type { Comparison, Filter, InboxFilter, InboxRequest, InboxView } from '@grevy/api';
+import type { Filter, InboxFilter, InboxRequest, InboxView } from '@grevy/api';
 import { WORKABLE_STATES } from '@grevy/read-model';
-
-export const where = (field: string, comparison: Comparison): Filter => ({
-  kind: 'field',
-  field,
-  comparison,
-});
-export const allOf = (...filters: readonly Filter[]): Filter => ({ kind: 'all', filters });
-export const anyOf = (...filters: readonly Filter[]): Filter => ({ kind: 'any', filters });
-export const lacks = (field: string): Filter => where(field, { operator: '$exists', value: false });
-export const is = (field: string, value: string): Filter => where(field, { operator: '$eq', value });
-export const isIn = (field: string, value: readonly string[]): Filter =>
-  where(field, { operator: '$in', value });
+import { allOf, anyOf, is, isIn, lacks, where } from '../conditions.js';
 
 export const isOverdue = (now: string): Filter => where('dueDate', { operator: '$lt', value: now });
 export const isInTime = (now: string): Filter =>

@@ -3,10 +3,8 @@ import type { GroupWorkload, Workload } from '@grevy/api';
 import { joinShares, type WorkloadCounts, type WorkloadShare } from '@grevy/read-model';
 import { MAX_WORKLOAD_ROWS } from '../limits.js';
 
-type Shares = readonly [WorkloadShare, ...WorkloadShare[]];
-
 export function workloadOf({ shares, tasks }: WorkloadCounts): Workload {
-  const groups = grouped(shares, ({ candidateGroup }) => candidateGroup).map(workloadOfGroup);
+  const groups = [...Map.groupBy(shares, ({ candidateGroup }) => candidateGroup)].map(workloadOfGroup);
   return {
     groups: busiest(groups, ({ candidateGroup }) => candidateGroup ?? ''),
     hasMoreGroups: groups.length > MAX_WORKLOAD_ROWS,
@@ -15,14 +13,16 @@ export function workloadOf({ shares, tasks }: WorkloadCounts): Workload {
   };
 }
 
-function workloadOfGroup(shares: Shares): GroupWorkload {
+function workloadOfGroup([candidateGroup, shares]: [string | null, WorkloadShare[]]): GroupWorkload {
   // Several masked assignees may have the same placeholder as their name, so their task counts are merged into one row.
-  const byAssignee = grouped(shares, ({ assignee }) => assignee).map((each) => each.reduce(joinShares));
+  const byAssignee = [...Map.groupBy(shares, ({ assignee }) => assignee).values()].map((each) =>
+    each.reduce(joinShares),
+  );
   const assignees = byAssignee.flatMap((share) =>
     share.assignee === null ? [] : [{ assignee: share.assignee, ...figuresOf(share) }],
   );
   return {
-    candidateGroup: shares[0].candidateGroup,
+    candidateGroup,
     ...figuresOf(shares.reduce(joinShares)),
     unassigned: byAssignee.find(({ assignee }) => assignee === null)?.open ?? 0,
     assignees: busiest(assignees, ({ assignee }) => assignee),
@@ -32,19 +32,6 @@ function workloadOfGroup(shares: Shares): GroupWorkload {
 
 function figuresOf({ open, overdue, oldestUserTaskKey, oldestCreationDate }: WorkloadShare) {
   return { open, overdue, oldestUserTaskKey, oldestCreationDate };
-}
-
-function grouped(
-  shares: readonly WorkloadShare[],
-  nameOf: (share: WorkloadShare) => string | null,
-): readonly Shares[] {
-  const groups = new Map<string | null, [WorkloadShare, ...WorkloadShare[]]>();
-  for (const share of shares) {
-    const group = groups.get(nameOf(share));
-    if (group === undefined) groups.set(nameOf(share), [share]);
-    else group.push(share);
-  }
-  return [...groups.values()];
 }
 
 function busiest<Row extends { readonly open: number }>(

@@ -8,6 +8,7 @@ import {
   ProtocolErrorCode,
   WebStandardStreamableHTTPServerTransport,
 } from '@modelcontextprotocol/server';
+import { decodeText } from '@grevy/protocol/text';
 import type { Call } from '../call.js';
 import { RelayedResponse } from '../response.js';
 import type { McpPath } from './mcp-path.js';
@@ -59,9 +60,9 @@ async function respond(
 ): Promise<Response> {
   let parsedBody: unknown;
   try {
-    parsedBody = JSON.parse(new TextDecoder().decode(body));
+    parsedBody = JSON.parse(decodeText(body));
   } catch {
-    return rejection(ProtocolErrorCode.ParseError, 'The request body is not valid JSON.');
+    return rejection(ProtocolErrorCode.ParseError, 'The request body is not valid JSON in UTF-8.');
   }
   if (Array.isArray(parsedBody)) {
     return rejection(

@@ -15,7 +15,6 @@ import {
 } from '@grevy/protocol';
 import { isRefusedChange } from '../audit/audited-operations.js';
 import type { Call } from '../call.js';
-import { allOf, is, where } from '../inbox/views.js';
 import { MAX_TOOL_NAME_LENGTH } from '../limits.js';
 import { withStartEventsOnce } from '../messages/start-event-copies.js';
 import { readOnlyServer } from '../problem.js';
@@ -25,6 +24,7 @@ import { operationAt } from './call-operation.js';
 import { rawArgumentsIn, rejectPlaceholder } from './tool-arguments.js';
 import { isAllowed, type Tool } from './tool.js';
 import { TOOLS } from './tools.js';
+import { allOf, is, where } from '../conditions.js';
 
 const FOLLOWING_TOOLS = TOOLS.filter(({ listing }) =>
   ['getProcessInstance', 'searchVariables', 'searchIncidents'].includes(listing.name),

@@ -6,6 +6,7 @@ import { type ListedMessage, MAX_PAGE_ITEMS, type MessageOverview } from '@grevy
 import type { Access } from '@grevy/protocol';
 import type { SentMessage } from '@grevy/api/near-misses';
 import type { ReadModel } from '@grevy/read-model';
+import { isIn } from '../conditions.js';
 
 /** Leaves out the receivers that no longer exist, and the messages that had no other receiver. */
 export async function withExistingReceivers(
@@ -43,14 +44,10 @@ async function existingInstances(
 ): Promise<ReadonlySet<unknown>> {
   const existing = new Set<unknown>();
   for (let first = 0; first < keys.length; first += MAX_PAGE_ITEMS) {
-    const comparison = { operator: '$in', value: keys.slice(first, first + MAX_PAGE_ITEMS) } as const;
+    const filter = isIn('processInstanceKey', keys.slice(first, first + MAX_PAGE_ITEMS));
     const { items } = await readModel.search(
       'process-instances',
-      {
-        filter: { kind: 'field', field: 'processInstanceKey', comparison },
-        sort: [],
-        page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
-      },
+      { filter, sort: [], page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS } },
       access,
     );
     for (const { processInstanceKey } of items) existing.add(processInstanceKey);

@@ -1,7 +1,7 @@
 /** Every partition has its own subscription for a message start event. Clients of 8.10 expect to find the event once (spec 36 §8). */
 import type { Filter } from '@grevy/api';
 import { keyToText, makeKey } from '@grevy/protocol';
-import { allOf, anyOf, where } from '../inbox/views.js';
+import { allOf, anyOf, where } from '../conditions.js';
 
 /** The filter fields that identify a client of 8.10. Clients of 8.9 never send them, so their results are unchanged. */
 const KINDS_OF_EVENTS: ReadonlySet<string> = new Set([

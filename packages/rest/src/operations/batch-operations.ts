@@ -6,16 +6,8 @@ import { type Operation, operation } from '../operation.js';
 import { get, search } from '../search.js';
 
 export const BATCH_OPERATION_OPERATIONS = [
-  search({
-    path: '/batch-operations/search',
-    summary: 'Search batch operations',
-    kind: 'batch-operations',
-  }),
-  search({
-    path: '/batch-operation-items/search',
-    summary: 'Search the items of batch operations, with the reasons of failures',
-    kind: 'batch-operation-items',
-  }),
+  search('batch-operations', 'Search batch operations'),
+  search('batch-operation-items', 'Search the items of batch operations, with the reasons of failures'),
   get('/batch-operations/{batchOperationKey}', 'The progress of a batch operation', 'batch-operations'),
   control('cancellation', 'Cancel a batch operation; what is done stays done', 'CANCEL'),
   control('suspension', 'Suspend a batch operation', 'SUSPEND'),

@@ -3,14 +3,14 @@ import { clockAddRequest, clockPinRequest, clockResult } from '@grevy/api';
 import { addToClock, readClock, setClock } from '@grevy/gateway/commands/set-clock';
 import { jsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
-import { NO_CONTENT, ok } from '../response.js';
+import { ok } from '../response.js';
+import { commandOperation } from '../command-operation.js';
 
 export const CLOCK_OPERATIONS = [
   operation({
     method: 'GET',
     path: '/clock',
     summary: 'Get the time of the server',
-    writes: false,
     permission: readClock.permission,
     response: ok(clockResult),
     handle: async (_request, call) => resultOf(await call.send(readClock, undefined)),
@@ -25,28 +25,20 @@ export const CLOCK_OPERATIONS = [
     response: ok(clockResult),
     handle: async ({ body }, call) => resultOf(await call.send(addToClock, body)),
   }),
-  operation({
+  commandOperation({
     method: 'PUT',
     path: '/clock',
     summary: 'Stop the time of the server at a moment',
-    writes: true,
-    permission: setClock.permission,
+    command: setClock,
     body: jsonBody(clockPinRequest),
-    response: NO_CONTENT,
-    handle: async ({ body }, call) => {
-      await call.send(setClock, body);
-    },
+    request: ({ body }) => body,
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/clock/reset',
     summary: 'Let the server have the time of its system again',
-    writes: true,
-    permission: setClock.permission,
-    response: NO_CONTENT,
-    handle: async (_request, call) => {
-      await call.send(setClock, { timestamp: undefined });
-    },
+    command: setClock,
+    request: () => ({ timestamp: undefined }),
   }),
 ];
 

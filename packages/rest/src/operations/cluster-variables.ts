@@ -67,7 +67,6 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'GET',
       path: one,
       summary: `Get ${what}`,
-      writes: false,
       permission: perResource('CLUSTER_VARIABLE.READ'),
       response,
       handle: ({ path: parameters }, call) => find(tenantIn(parameters), parameters.name, call),
@@ -76,7 +75,6 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'PUT',
       path: one,
       summary: `Update ${what}`,
-      writes: true,
       permission: perResource('CLUSTER_VARIABLE.UPDATE'),
       body: jsonBody(updateClusterVariableRequest),
       response,
@@ -87,7 +85,6 @@ function operationsOf(path: ScopePath, what: string): readonly Operation[] {
       method: 'DELETE',
       path: one,
       summary: `Delete ${what}`,
-      writes: true,
       permission: perResource('CLUSTER_VARIABLE.DELETE'),
       response: NO_CONTENT,
       handle: async ({ path: parameters }, call) => {

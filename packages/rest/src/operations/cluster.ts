@@ -10,7 +10,6 @@ import {
   topologyResponse,
   usageMetricsResponse,
 } from '@grevy/api';
-import { reportedVersion } from '@grevy/gateway';
 import type { PartitionTopology } from '@grevy/protocol';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
@@ -23,7 +22,6 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/status',
     summary: 'Whether a partition has a healthy leader',
-    writes: false,
     permission: 'none',
     response: NO_CONTENT,
     handle: (_request, { services }) => {
@@ -38,7 +36,6 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/topology',
     summary: 'Brokers and partitions',
-    writes: false,
     permission: 'none',
     response: ok(topologyResponse),
     handle: async (_request, { services }) => {
@@ -47,7 +44,6 @@ export const CLUSTER_OPERATIONS = [
       return {
         brokers: (cluster?.brokers ?? []).map((broker) => ({
           ...broker,
-          version: reportedVersion(broker.version, cluster),
           brokerId: String(broker.nodeId),
           partitions: broker.partitions.map((partition) => ({
             partitionId: partition.partitionId,
@@ -69,7 +65,6 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/license',
     summary: 'The licence of the server, which needs none',
-    writes: false,
     permission: 'none',
     response: ok(licenseResponse),
     handle: () => ({ validLicense: true, licenseType: 'unknown', isCommercial: false, expiresAt: null }),
@@ -78,7 +73,6 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/authentication/me',
     summary: 'Who makes the call',
-    writes: false,
     permission: 'none',
     response: ok(camundaUserResult),
     handle: (_request, call) => {
@@ -101,14 +95,12 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/system/usage-metrics',
     summary: 'Process instances started, decisions evaluated and people assigned to user tasks in a period',
-    writes: false,
     permission: 'SYSTEM.READ_USAGE_METRIC',
     query: { startTime: date, endTime: date, tenantId: optional(text), withTenants: optional(flag, false) },
     response: ok(usageMetricsResponse),
     handle: async ({ query }, call) => {
-      const readModel = await call.readModel();
       const { startTime: from, endTime: to, tenantId } = query;
-      const all = await readModel.ask('usage', { from, to }, call.access);
+      const all = await call.ask('usage', { from, to });
       const usages = all.filter((usage) => tenantId === undefined || usage.tenantId === tenantId);
       const sum = (field: 'processInstances' | 'decisionInstances'): number =>
         usages.reduce((total, usage) => total + usage[field], 0);
@@ -128,7 +120,6 @@ export const CLUSTER_OPERATIONS = [
     method: 'GET',
     path: '/system/configuration',
     summary: 'How the server is set up',
-    writes: false,
     permission: 'none',
     response: ok(systemConfigurationResponse),
     handle: (_request, { services: { gateway, hasPages } }) => ({

@@ -24,6 +24,7 @@ import { POSITION_TIMEOUT_MS } from '../limits.js';
 import { type Operation, operation } from '../operation.js';
 import { found, get, search, SEARCH_DEPTH, searchDepthOf } from '../search.js';
 import { xmlOf } from './process-definitions.js';
+import { is } from '../conditions.js';
 
 export const DECISION_OPERATIONS = [
   operation({
@@ -36,18 +37,10 @@ export const DECISION_OPERATIONS = [
     response: ok(evaluateDecisionResult),
     handle: ({ body }, call) => evaluateDecision(body, call),
   }),
-  search({
-    path: '/decision-definitions/search',
-    summary: 'Search decisions',
-    kind: 'decision-definitions',
-  }),
+  search('decision-definitions', 'Search decisions'),
   get('/decision-definitions/{decisionDefinitionKey}', 'A decision', 'decision-definitions'),
   xml('/decision-definitions/{decisionDefinitionKey}/xml', 'decision-definitions'),
-  search({
-    path: '/decision-requirements/search',
-    summary: 'Search decision requirements graphs',
-    kind: 'decision-requirements',
-  }),
+  search('decision-requirements', 'Search decision requirements graphs'),
   get(
     '/decision-requirements/{decisionRequirementsKey}',
     'A decision requirements graph',
@@ -96,11 +89,7 @@ export const DECISION_OPERATIONS = [
       const { items } = await readModel.search(
         'decision-instances',
         {
-          filter: {
-            kind: 'field',
-            field: 'decisionEvaluationKey',
-            comparison: { operator: '$eq', value: decisionEvaluationKey },
-          },
+          filter: is('decisionEvaluationKey', decisionEvaluationKey),
           sort: [],
           page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },
         },
@@ -126,7 +115,6 @@ function xml(path: string, kind: 'decision-definitions' | 'decision-requirements
     method: 'GET',
     path,
     summary: 'The DMN file',
-    writes: false,
     permission: perResource(permissionToRead(kind)),
     response: { status: 200, schema: text, contentType: 'text/xml' },
     handle: ({ path: parameters }, call) => xmlOf(kind, Object.values(parameters as object).join(), call),

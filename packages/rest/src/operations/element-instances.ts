@@ -3,50 +3,37 @@ import { adHocActivationRequest, setVariableRequest } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { activateAdHocElements } from '@grevy/gateway/commands/activate-ad-hoc-elements';
 import { setVariables } from '@grevy/gateway/commands/set-variables';
-import { NO_CONTENT } from '../response.js';
 import { jsonBody } from '../http/request-body.js';
-import { operation } from '../operation.js';
 import { get, search } from '../search.js';
 import { incidentsWithin } from './incidents.js';
+import { commandOperation } from '../command-operation.js';
 
 export const ELEMENT_INSTANCE_OPERATIONS = [
-  search({
-    path: '/element-instances/search',
-    summary: 'Search element instances',
-    kind: 'element-instances',
-  }),
+  search('element-instances', 'Search element instances'),
   get('/element-instances/{elementInstanceKey}', 'An element instance', 'element-instances'),
   incidentsWithin('/element-instances/{elementInstanceKey}/incidents/search', 'element-instances'),
-  operation({
+  commandOperation({
     method: 'PUT',
     path: '/element-instances/{elementInstanceKey}/variables',
     summary: 'Set variables in the scope of an element or process instance, or up from there',
-    writes: true,
-    permission: setVariables.permission,
+    command: setVariables,
     body: jsonBody(setVariableRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(setVariables, {
-        elementInstanceKey: givenKey(path.elementInstanceKey),
-        variables: body.variables,
-        local: body.local,
-        operationReference: body.operationReference,
-      });
-    },
+    request: ({ path, body }) => ({
+      elementInstanceKey: givenKey(path.elementInstanceKey),
+      variables: body.variables,
+      local: body.local,
+      operationReference: body.operationReference,
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation',
     summary: 'Activate elements in an ad-hoc sub-process',
-    writes: true,
-    permission: activateAdHocElements.permission,
+    command: activateAdHocElements,
     body: jsonBody(adHocActivationRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(activateAdHocElements, {
-        adHocSubProcessInstanceKey: givenKey(path.adHocSubProcessInstanceKey),
-        ...body,
-      });
-    },
+    request: ({ path, body }) => ({
+      adHocSubProcessInstanceKey: givenKey(path.adHocSubProcessInstanceKey),
+      ...body,
+    }),
   }),
 ];

@@ -7,17 +7,14 @@ import {
 import { changeGlobalListener } from '@grevy/gateway/commands/change-global-listener';
 import { jsonBody } from '../http/request-body.js';
 import { type Operation, operation } from '../operation.js';
-import { NO_CONTENT, ok } from '../response.js';
+import { ok } from '../response.js';
 import { get, search } from '../search.js';
+import { commandOperation } from '../command-operation.js';
 
 const RESPONSE = ok(globalTaskListenerResource.getResult);
 
 export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
-  search({
-    path: '/global-task-listeners/search',
-    summary: 'Search global task listeners',
-    kind: 'global-task-listeners',
-  }),
+  search('global-task-listeners', 'Search global task listeners'),
   get('/global-task-listeners/{id}', 'A global task listener', 'global-task-listeners'),
   operation({
     method: 'POST',
@@ -33,22 +30,18 @@ export const GLOBAL_TASK_LISTENER_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/global-task-listeners/{id}',
     summary: 'Replace a global task listener',
-    writes: true,
     permission: 'GLOBAL_LISTENER.UPDATE_TASK_LISTENER',
     body: jsonBody(updateGlobalTaskListenerRequest),
     response: RESPONSE,
     handle: ({ path: { id }, body }, call) =>
       call.send(changeGlobalListener, { ...body, id, intent: 'UPDATE' }),
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/global-task-listeners/{id}',
     summary: 'Delete a global task listener',
-    writes: true,
+    command: changeGlobalListener,
     permission: 'GLOBAL_LISTENER.DELETE_TASK_LISTENER',
-    response: NO_CONTENT,
-    handle: async ({ path: { id } }, call) => {
-      await call.send(changeGlobalListener, { id, intent: 'DELETE' });
-    },
+    request: ({ path: { id } }) => ({ id, intent: 'DELETE' as const }),
   }),
 ];

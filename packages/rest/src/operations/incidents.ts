@@ -13,8 +13,8 @@ import {
 } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { resolveIncident } from '@grevy/gateway/commands/resolve-incident';
-import type { Filter, IncidentStatisticsQuery } from '@grevy/read-model';
-import { NO_CONTENT, ok } from '../response.js';
+import type { IncidentStatisticsQuery } from '@grevy/read-model';
+import { ok } from '../response.js';
 import type { Call } from '../call.js';
 import { entity } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
@@ -22,28 +22,22 @@ import { offsetOf } from '../offset.js';
 import { type Operation, operation } from '../operation.js';
 import { found, get, search, searchResult } from '../search.js';
 import { READS_INSTANCES } from '../permissions.js';
+import { commandOperation } from '../command-operation.js';
+import { allOf, is } from '../conditions.js';
 
 export const INCIDENT_OPERATIONS = [
-  search({
-    path: '/incidents/search',
-    summary: 'Search incidents',
-    kind: 'incidents',
-  }),
+  search('incidents', 'Search incidents'),
   get('/incidents/{incidentKey}', 'An incident', 'incidents'),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/incidents/{incidentKey}/resolution',
     summary: 'Try again what an incident stopped',
-    writes: true,
-    permission: resolveIncident.permission,
+    command: resolveIncident,
     body: optionalJsonBody(operationReferenceRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(resolveIncident, {
-        incidentKey: givenKey(path.incidentKey),
-        operationReference: body.operationReference,
-      });
-    },
+    request: ({ path, body }) => ({
+      incidentKey: givenKey(path.incidentKey),
+      operationReference: body.operationReference,
+    }),
   }),
   operation({
     method: 'POST',
@@ -92,8 +86,8 @@ export function incidentsWithin(path: string, kind: 'process-instances' | 'eleme
     handle: async ({ path: parameters, body }, call) => {
       const value = Object.values(parameters as object).join();
       await entity(kind, value, call);
-      const within: Filter = { kind: 'field', field, comparison: { operator: '$eq', value } };
-      return found('incidents', { ...body, filter: { kind: 'all', filters: [within, body.filter] } }, call);
+      const within = is(field, value);
+      return found('incidents', { ...body, filter: allOf(within, body.filter) }, call);
     },
   });
 }
@@ -103,7 +97,6 @@ async function statistics(
   request: Pick<SearchRequest, 'sort' | 'page'>,
   call: Call,
 ): Promise<object> {
-  const readModel = await call.readModel();
   const query = { by, sort: request.sort, ...offsetOf(request.page) };
-  return searchResult(await readModel.ask('incident-statistics', query, call.access));
+  return searchResult(await call.ask('incident-statistics', query));
 }

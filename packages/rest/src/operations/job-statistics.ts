@@ -27,6 +27,7 @@ import { invalidArgument } from '../problem.js';
 import { pageOfRows } from '../rows.js';
 import { searchResult } from '../search.js';
 import { READS_INSTANCES } from '../permissions.js';
+import { allOf, where } from '../conditions.js';
 
 const MINUTE_MS = 60_000;
 const DURATION = /^PT(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)S)?$/;
@@ -36,7 +37,6 @@ export const JOB_STATISTICS_OPERATIONS = [
     method: 'GET',
     path: '/jobs/statistics/global',
     summary: 'Jobs of a time',
-    writes: false,
     permission: 'SYSTEM.READ_JOB_METRIC',
     query: { from: date, to: date, jobType: optional(text) },
     response: ok(globalJobStatisticsQueryResult),
@@ -131,12 +131,10 @@ function pageOfGroups(
   return searchResult({ ...found, items });
 }
 
-function comparisonsOf(field: string, comparisons: unknown) {
-  if (!(comparisons instanceof Comparisons)) return EVERYTHING;
-  return {
-    kind: 'all',
-    filters: comparisons.all.map((comparison) => ({ kind: 'field', field, comparison }) as const),
-  } as const;
+function comparisonsOf(field: string, comparisons: unknown): Filter {
+  return comparisons instanceof Comparisons
+    ? allOf(...comparisons.all.map((each) => where(field, each)))
+    : EVERYTHING;
 }
 
 /**

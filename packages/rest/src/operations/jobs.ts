@@ -20,11 +20,12 @@ import { type JobChangeset, jobChangesOf, updateJob } from '@grevy/gateway/comma
 import { EMPTY_DOCUMENT, perResource } from '@grevy/protocol';
 import { startBatchOperation } from '../batch-operation-requests.js';
 import { invalidArgument } from '../problem.js';
-import { NO_CONTENT, ok } from '../response.js';
+import { ok } from '../response.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { activateJobs } from '../jobs/activation.js';
 import { operation } from '../operation.js';
 import { search } from '../search.js';
+import { commandOperation } from '../command-operation.js';
 
 export const JOB_OPERATIONS = [
   operation({
@@ -37,82 +38,63 @@ export const JOB_OPERATIONS = [
     response: ok(jobActivationResult),
     handle: ({ body }, call) => activateJobs(body, call),
   }),
-  search({
-    path: '/jobs/search',
-    summary: 'Search jobs',
-    kind: 'jobs',
-  }),
-  operation({
+  search('jobs', 'Search jobs'),
+  commandOperation({
     method: 'POST',
     path: '/jobs/{jobKey}/completion',
     summary: 'Say that a job is done',
-    writes: true,
-    permission: completeJob.permission,
+    command: completeJob,
     body: optionalJsonBody(jobCompletionRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(completeJob, {
-        jobKey: givenKey(path.jobKey),
-        ...leaseOf(body),
-        variables: { document: body.variables ?? EMPTY_DOCUMENT },
-        result: body.result,
-        businessId: body.businessId,
-      });
-    },
+    request: ({ path, body }) => ({
+      jobKey: givenKey(path.jobKey),
+      ...leaseOf(body),
+      variables: { document: body.variables ?? EMPTY_DOCUMENT },
+      result: body.result,
+      businessId: body.businessId,
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/jobs/{jobKey}/failure',
     summary: 'Say that a job could not be done. Without retries it becomes an incident',
-    writes: true,
-    permission: failJob.permission,
+    command: failJob,
     body: optionalJsonBody(jobFailRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(failJob, {
-        jobKey: givenKey(path.jobKey),
-        ...leaseOf(body),
-        retries: body.retries,
-        errorMessage: body.errorMessage ?? '',
-        retryBackoffMs: Number(body.retryBackOff),
-        variables: body.variables ?? '',
-      });
-    },
+    request: ({ path, body }) => ({
+      jobKey: givenKey(path.jobKey),
+      ...leaseOf(body),
+      retries: body.retries,
+      errorMessage: body.errorMessage ?? '',
+      retryBackoffMs: Number(body.retryBackOff),
+      variables: body.variables ?? '',
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/jobs/{jobKey}/error',
     summary: 'Throw a BPMN error, which an error event may catch',
-    writes: true,
-    permission: throwError.permission,
+    command: throwError,
     body: jsonBody(jobErrorRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(throwError, {
-        jobKey: givenKey(path.jobKey),
-        ...leaseOf(body),
-        errorCode: body.errorCode,
-        errorMessage: body.errorMessage ?? '',
-        variables: body.variables ?? '',
-      });
-    },
+    request: ({ path, body }) => ({
+      jobKey: givenKey(path.jobKey),
+      ...leaseOf(body),
+      errorCode: body.errorCode,
+      errorMessage: body.errorMessage ?? '',
+      variables: body.variables ?? '',
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'PATCH',
     path: '/jobs/{jobKey}',
     summary: 'Change the retries or the priority of a job, or the time that its worker has',
-    writes: true,
-    permission: updateJob.permission,
+    command: updateJob,
     body: jsonBody(jobUpdateRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      await call.send(updateJob, {
-        jobKey: givenKey(path.jobKey),
-        ...leaseOf(body),
-        ...changesetOf(body.changeset),
-        operationReference: body.operationReference,
-      });
-    },
+    request: ({ path, body }) => ({
+      jobKey: givenKey(path.jobKey),
+      ...leaseOf(body),
+      ...changesetOf(body.changeset),
+      expected: body.expected,
+      operationReference: body.operationReference,
+    }),
   }),
   operation({
     method: 'POST',

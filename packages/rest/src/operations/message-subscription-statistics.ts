@@ -27,9 +27,8 @@ export const MESSAGE_SUBSCRIPTION_STATISTICS = operation({
   ),
   response: ok(pageOf(processDefinitionMessageSubscriptionStatisticsResult)),
   handle: async ({ body }, call) => {
-    const readModel = await call.readModel();
     const filter = withoutStartEventCopies(body.filter, call.services.listsStartEventsOnce);
-    const items = await readModel.ask('subscription-statistics', { filter }, call.access);
+    const items = await call.ask('subscription-statistics', { filter });
     return searchResult(
       pageOfRows(items, 'processDefinitionKey', { filter: EVERYTHING, sort: [], page: body.page }),
     );

@@ -62,17 +62,10 @@ export const MESSAGE_OPERATIONS = [
       return correlationResultOf(correlation);
     },
   }),
-  search({
-    path: '/message-subscriptions/search',
-    summary: 'Search what waits for messages',
-    kind: 'message-subscriptions',
-    narrow: (filter, { services }) => withoutStartEventCopies(filter, services.listsStartEventsOnce),
-  }),
-  search({
-    path: '/correlated-message-subscriptions/search',
-    summary: 'Search the messages that were correlated',
-    kind: 'correlated-message-subscriptions',
-  }),
+  search('message-subscriptions', 'Search what waits for messages', (filter, { services }) =>
+    withoutStartEventCopies(filter, services.listsStartEventsOnce),
+  ),
+  search('correlated-message-subscriptions', 'Search the messages that were correlated'),
   operation({
     method: 'POST',
     path: '/signals/broadcast',

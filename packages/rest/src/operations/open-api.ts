@@ -10,7 +10,6 @@ export function openApiOperation(operations: readonly Operation[]): Operation {
     method: 'GET',
     path: '/openapi.json',
     summary: 'This description',
-    writes: false,
     permission: 'none',
     response: ok(document),
     handle: (_request, { services, serverUrl }) =>

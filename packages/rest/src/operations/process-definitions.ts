@@ -20,7 +20,7 @@ import { narrowedToTenant } from '@grevy/protocol';
 import type { DefinitionStatisticsQuery } from '@grevy/read-model';
 import { ok, TextResponse } from '../response.js';
 import type { Call } from '../call.js';
-import { noSuch } from '../entity.js';
+import { entity, noSuch } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
 import { get, search, searchResult } from '../search.js';
@@ -30,17 +30,12 @@ import { READS_DEFINITIONS, READS_INSTANCES } from '../permissions.js';
 const INSTANCE_COUNTS = ['activeInstancesWithIncidentCount', 'activeInstancesWithoutIncidentCount'];
 
 export const PROCESS_DEFINITION_OPERATIONS = [
-  search({
-    path: '/process-definitions/search',
-    summary: 'Search process definitions',
-    kind: 'process-definitions',
-  }),
+  search('process-definitions', 'Search process definitions'),
   get('/process-definitions/{processDefinitionKey}', 'A process definition', 'process-definitions'),
   operation({
     method: 'GET',
     path: '/process-definitions/{processDefinitionKey}/xml',
     summary: 'The BPMN file of a process definition',
-    writes: false,
     permission: READS_DEFINITIONS,
     response: { status: 200, schema: text, contentType: 'text/xml' },
     handle: ({ path }, call) => xmlOf('process-definitions', path.processDefinitionKey, call),
@@ -49,14 +44,11 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     method: 'GET',
     path: '/process-definitions/{processDefinitionKey}/form',
     summary: 'The form of the start event; 204 if it has none',
-    writes: false,
     permission: READS_DEFINITIONS,
     response: ok(formResult),
     handle: async ({ path: { processDefinitionKey } }, call) => {
-      const readModel = await call.readModel();
-      const definition = await readModel.find('process-definitions', processDefinitionKey, call.access);
-      if (definition === undefined) throw noSuch('process-definitions', processDefinitionKey);
-      const form = await readModel.ask('start-form', { processDefinitionKey }, call.access);
+      await entity('process-definitions', processDefinitionKey, call);
+      const form = await call.ask('start-form', { processDefinitionKey });
       return form === undefined ? undefined : formOf(form);
     },
   }),
@@ -74,14 +66,13 @@ export const PROCESS_DEFINITION_OPERATIONS = [
     ),
     response: ok(processDefinitionElementStatisticsQueryResult),
     handle: async ({ path, query, body }, call) => {
-      const readModel = await call.readModel();
       const countsProcessInstances = query.count === 'process-instances';
       const of = {
         processDefinitionKey: path.processDefinitionKey,
         filter: body.filter,
         countsProcessInstances,
       };
-      return { items: await readModel.ask('element-statistics', { of }, call.access) };
+      return { items: await call.ask('element-statistics', { of }) };
     },
   }),
   operation({
@@ -137,8 +128,7 @@ export async function xmlOf(
   key: string,
   call: Call,
 ): Promise<TextResponse> {
-  const readModel = await call.readModel();
-  const resource = await readModel.ask('definition-resource', { kind, key }, call.access);
+  const resource = await call.ask('definition-resource', { kind, key });
   if (resource === undefined) throw noSuch(kind, key);
   return new TextResponse('text/xml', resource.content);
 }
@@ -161,17 +151,7 @@ async function instanceStatistics(
   call: Call,
   tenantId?: string,
 ): Promise<object> {
-  const readModel = await call.readModel();
   const access = tenantId === undefined ? call.access : narrowedToTenant(call.access, tenantId);
-  const statistics = await readModel.ask(
-    'definition-statistics',
-    {
-      by,
-      processDefinitionId,
-      sort: request.sort,
-      ...offsetOf(request.page),
-    },
-    access,
-  );
-  return searchResult(statistics);
+  const query = { by, processDefinitionId, sort: request.sort, ...offsetOf(request.page) };
+  return searchResult(await call.ask('definition-statistics', query, access));
 }

@@ -12,13 +12,13 @@ import { authorize, givenKey } from '@grevy/gateway';
 import { type BatchOperationPlan, permissionToCreate } from '@grevy/gateway/commands/create-batch-operation';
 import { deleteProcessInstanceHistory } from '@grevy/gateway/commands/delete-history';
 import { keyFromText, repairingAccess } from '@grevy/protocol';
-import type { Filter } from '@grevy/read-model';
 import { startBatchOperation } from '../batch-operation-requests.js';
 import { NO_CONTENT, ok } from '../response.js';
 import { entity, noSuch } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { POSITION_TIMEOUT_MS } from '../limits.js';
 import { operation } from '../operation.js';
+import { is } from '../conditions.js';
 
 const response = ok(batchOperationCreatedResult);
 
@@ -126,7 +126,7 @@ export const PROCESS_INSTANCE_BATCH_OPERATIONS = [
       return startBatchOperation(
         call,
         { batchOperationType: 'RESOLVE_INCIDENT' },
-        { filter: only(processInstanceKey) },
+        { filter: is('processInstanceKey', processInstanceKey) },
       );
     },
   }),
@@ -140,8 +140,4 @@ export function migrationOf(
     throw noSuch('process-definitions', plan.targetProcessDefinitionKey);
   const { mappingInstructions } = plan;
   return { batchOperationType: 'MIGRATE_PROCESS_INSTANCE', targetProcessDefinitionKey, mappingInstructions };
-}
-
-export function only(value: string): Filter {
-  return { kind: 'field', field: 'processInstanceKey', comparison: { operator: '$eq', value } };
 }

@@ -9,7 +9,8 @@ import {
 import { startBatchOperation } from '../batch-operation-requests.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
-import { NO_CONTENT, ok } from '../response.js';
+import { ok } from '../response.js';
+import { commandOperation } from '../command-operation.js';
 
 const CHANGES = [
   {
@@ -30,17 +31,13 @@ const CHANGES = [
 
 export const SUSPENSION_OPERATIONS = CHANGES.flatMap(
   ({ name, command, batchOperationType, summary, summaryOfBatch }) => [
-    operation({
+    commandOperation({
       method: 'POST',
       path: `/process-instances/{processInstanceKey}/${name}`,
       summary,
-      writes: true,
-      permission: command.permission,
+      command,
       body: optionalJsonBody(suspensionRequest),
-      response: NO_CONTENT,
-      handle: async ({ path, body }, call) => {
-        await call.send(command, { ...body, processInstanceKey: givenKey(path.processInstanceKey) });
-      },
+      request: ({ path, body }) => ({ ...body, processInstanceKey: givenKey(path.processInstanceKey) }),
     }),
     operation({
       method: 'POST',

@@ -17,7 +17,7 @@ import { cancelProcessInstance } from '@grevy/gateway/commands/cancel-process-in
 import { migrateProcessInstance } from '@grevy/gateway/commands/migrate-process-instance';
 import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
 import { perResource } from '@grevy/protocol';
-import { NO_CONTENT, ok } from '../response.js';
+import { ok } from '../response.js';
 import { entity } from '../entity.js';
 import { jsonBody, optionalJsonBody } from '../http/request-body.js';
 import { operation } from '../operation.js';
@@ -25,7 +25,8 @@ import { createProcessInstance } from '../process-instances/creation.js';
 import { modificationOf } from '../process-instances/modification.js';
 import { get, search } from '../search.js';
 import { incidentsWithin } from './incidents.js';
-import { READS_INSTANCES } from '../permissions.js';
+import { INSTANCE_QUERY, READS_INSTANCES } from '../permissions.js';
+import { commandOperation } from '../command-operation.js';
 
 export const PROCESS_INSTANCE_OPERATIONS = [
   operation({
@@ -41,93 +42,64 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     response: ok(createProcessInstanceResult),
     handle: ({ body }, call) => createProcessInstance(body, call),
   }),
-  search({
-    path: '/process-instances/search',
-    summary: 'Search process instances',
-    kind: 'process-instances',
-  }),
+  search('process-instances', 'Search process instances'),
   get('/process-instances/{processInstanceKey}', 'A process instance', 'process-instances'),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/process-instances/{processInstanceKey}/call-hierarchy',
     summary: 'The instances that have called an instance, from the root down to itself',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(listOf(processInstanceCallHierarchyEntry)),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
-      const readModel = await call.readModel();
-      const callers = await readModel.ask(
-        'call-hierarchy',
-        {
-          processInstanceKey,
-        },
-        call.access,
-      );
+      const callers = await call.ask('call-hierarchy', { processInstanceKey });
       return callers ?? [];
     },
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/process-instances/{processInstanceKey}/cancellation',
     summary: 'End a process instance',
-    writes: true,
-    permission: cancelProcessInstance.permission,
+    command: cancelProcessInstance,
     body: optionalJsonBody(cancellationRequest),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
-      const request = {
-        processInstanceKey: givenKey(path.processInstanceKey),
-        operationReference: body.operationReference,
-        skipListeners: body.skipListeners,
-      };
-      await call.send(cancelProcessInstance, request);
-    },
+    request: ({ path, body }) => ({
+      processInstanceKey: givenKey(path.processInstanceKey),
+      operationReference: body.operationReference,
+      skipListeners: body.skipListeners,
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/process-instances/{processInstanceKey}/business-id-assignment',
     summary: 'Give a running process instance its business id',
-    writes: true,
-    permission: assignBusinessId.permission,
+    command: assignBusinessId,
     body: jsonBody(processInstanceBusinessIdAssignmentInstruction),
-    response: NO_CONTENT,
-    handle: async ({ path, body: { businessId } }, call) => {
-      await call.send(assignBusinessId, {
-        processInstanceKey: givenKey(path.processInstanceKey),
-        businessId,
-      });
-    },
+    request: ({ path, body: { businessId } }) => ({
+      processInstanceKey: givenKey(path.processInstanceKey),
+      businessId,
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/process-instances/{processInstanceKey}/modification',
     summary: 'Activate, terminate and move elements of a running process instance',
-    writes: true,
-    permission: modifyProcessInstance.permission,
+    command: modifyProcessInstance,
     body: jsonBody(processInstanceModificationInstruction),
-    response: NO_CONTENT,
-    handle: async ({ path: { processInstanceKey }, body }, call) => {
-      await call.send(modifyProcessInstance, modificationOf(processInstanceKey, body));
-    },
+    request: ({ path: { processInstanceKey }, body }) => modificationOf(processInstanceKey, body),
   }),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/process-instances/{processInstanceKey}/migration',
     summary: 'Move a running process instance to another process definition',
-    writes: true,
-    permission: migrateProcessInstance.permission,
+    command: migrateProcessInstance,
     body: jsonBody(processInstanceMigrationInstruction),
-    response: NO_CONTENT,
-    handle: async ({ path, body }, call) => {
+    request: ({ path, body }) => {
       const { targetProcessDefinitionKey, mappingInstructions } = body;
-      await call.send(migrateProcessInstance, {
+      return {
         processInstanceKey: givenKey(path.processInstanceKey),
         targetProcessDefinitionKey: givenKey(targetProcessDefinitionKey),
         mappingInstructions,
         operationReference: body.operationReference,
-      });
+      };
     },
   }),
   incidentsWithin('/process-instances/{processInstanceKey}/incidents/search', 'process-instances'),
@@ -135,7 +107,6 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     method: 'GET',
     path: '/process-instances/{processInstanceKey}/sequence-flows',
     summary: 'The sequence flows that an instance has taken',
-    writes: false,
     permission: READS_INSTANCES,
     response: ok(processInstanceSequenceFlowsQueryResult),
     handle: async ({ path: { processInstanceKey } }, call) => {
@@ -158,17 +129,13 @@ export const PROCESS_INSTANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/process-instances/{processInstanceKey}/statistics/element-instances',
     summary: 'How many instances of each element are active, have incidents, or have ended',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(processInstanceElementStatisticsQueryResult),
     handle: async ({ path: { processInstanceKey } }, call) => {
-      const readModel = await call.readModel();
       const query = { of: { processInstanceKey } };
-      return { items: await readModel.ask('element-statistics', query, call.access) };
+      return { items: await call.ask('element-statistics', query) };
     },
   }),
 ];

@@ -12,6 +12,7 @@ import { deleteResource } from '@grevy/gateway/commands/delete-resource';
 import { deployResources } from '@grevy/gateway/commands/deploy-resources';
 import type { DefinitionResource, DefinitionResourceQuery } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
+import { decodeText } from '@grevy/protocol/text';
 import { FileResponse, ok, TextResponse } from '../response.js';
 import { responseTo } from '../batch-operation-requests.js';
 import type { Call } from '../call.js';
@@ -20,7 +21,7 @@ import { noSuch } from '../entity.js';
 import { optionalJsonBody, uploadBody } from '../http/request-body.js';
 import type { Upload, UploadedFile } from '../http/upload.js';
 import { operation } from '../operation.js';
-import { invalidArgument } from '../problem.js';
+import { invalidArgument, Problem } from '../problem.js';
 import { search } from '../search.js';
 import { formOf } from './process-definitions.js';
 
@@ -44,16 +45,11 @@ export const RESOURCE_OPERATIONS = [
       return deploymentResultOf(deployed);
     },
   }),
-  search({
-    path: '/resources/search',
-    summary: 'Search RPA scripts and other files that tasks link',
-    kind: 'resources',
-  }),
+  search('resources', 'Search RPA scripts and other files that tasks link'),
   operation({
     method: 'GET',
     path: '/resources/{resourceKey}',
     summary: 'A deployed file, whatever it is',
-    writes: false,
     permission: perResource('RESOURCE.READ'),
     response: ok(linkedResourceResource.getResult),
     handle: async ({ path }, call) => {
@@ -68,20 +64,14 @@ export const RESOURCE_OPERATIONS = [
     method: 'GET',
     path: '/resources/{resourceKey}/content',
     summary: 'The content of a deployed file',
-    writes: false,
     permission: perResource('RESOURCE.READ'),
     response: { status: 200, schema: text, contentType: 'text/plain' },
-    handle: async ({ path }, call) =>
-      new TextResponse(
-        'text/plain',
-        (await resourceOf({ kind: 'any', key: path.resourceKey }, call)).content,
-      ),
+    handle: async ({ path }, call) => new TextResponse('text/plain', await textOf(path.resourceKey, call)),
   }),
   operation({
     method: 'GET',
     path: '/resources/{resourceKey}/content/binary',
     summary: 'A deployed file, byte for byte',
-    writes: false,
     permission: perResource('RESOURCE.READ'),
     response: { status: 200, schema: text, contentType: BINARY },
     handle: async ({ path }, call) =>
@@ -91,7 +81,6 @@ export const RESOURCE_OPERATIONS = [
     method: 'GET',
     path: '/forms/{formKey}',
     summary: 'A deployed form',
-    writes: false,
     permission: perResource('RESOURCE.READ'),
     response: ok(formResult),
     handle: async ({ path }, call) => formOf(await resourceOf({ kind: 'forms', key: path.formKey }, call)),
@@ -147,10 +136,22 @@ function filesToDeploy({ files, texts }: Upload): readonly UploadedFile[] {
 }
 
 async function resourceOf(query: DefinitionResourceQuery, call: Call): Promise<DefinitionResource> {
-  const readModel = await call.readModel();
-  const resource = await readModel.ask('definition-resource', query, call.access);
+  const resource = await call.ask('definition-resource', query);
   if (resource === undefined) throw noSuch(query.kind === 'any' ? 'resources' : query.kind, query.key);
   return resource;
+}
+
+async function textOf(key: DefinitionResourceQuery['key'], call: Call): Promise<string> {
+  const { content } = await resourceOf({ kind: 'any', key }, call);
+  if (!content.includes('\ufffd')) return content;
+  // Only the bytes tell whether the file has this character, or whether it stands for bytes that are not UTF-8.
+  const { resourceName, base64 = '' } = await resourceOf({ kind: 'any', key, wantsBytes: true }, call);
+  try {
+    return decodeText(Buffer.from(base64, 'base64'), 'utf-8');
+  } catch {
+    const detail = `The file '${resourceName}' is not text in UTF-8. Download it from /v2/resources/${key}/content/binary.`;
+    throw new Problem(406, 'Not Acceptable', detail);
+  }
 }
 
 function fileOf({ resourceName, base64 }: DefinitionResource): FileResponse {

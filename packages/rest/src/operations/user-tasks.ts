@@ -1,4 +1,5 @@
 /** User tasks, native and job-based ones alike (spec 31 §4, §7, §8, §10). A job-based task has the key of its job. */
+import { createHash } from 'node:crypto';
 import {
   auditLogResource,
   flag,
@@ -6,6 +7,7 @@ import {
   optional,
   pageOf,
   searchRequest,
+  text,
   userTaskAssignmentRequest,
   userTaskAuditLogFilter,
   userTaskCompletionRequest,
@@ -21,7 +23,8 @@ import {
   updateUserTask,
 } from '@grevy/gateway/commands/user-tasks';
 import { type Filter, formValueMask } from '@grevy/read-model';
-import { isPermitted, permittedIds, withAllPermissions } from '@grevy/protocol';
+import { FEATURE_LEVELS, permittedIds, withAllPermissions } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
 import { entity } from '../entity.js';
@@ -31,56 +34,49 @@ import { found, get, search, searchResult } from '../search.js';
 import { formOf } from './process-definitions.js';
 import { foundVariables } from './variables.js';
 import { READS_USER_TASKS } from '../permissions.js';
+import { commandOperation } from '../command-operation.js';
+import { allOf, is, isIn } from '../conditions.js';
+import { mayRead } from '../corrections/shown-variables.js';
+import { conflict } from '../problem.js';
 
 export const USER_TASK_OPERATIONS = [
-  search({
-    path: '/user-tasks/search',
-    summary: 'Search user tasks',
-    kind: 'user-tasks',
-  }),
+  search('user-tasks', 'Search user tasks'),
   get('/user-tasks/{userTaskKey}', 'A user task', 'user-tasks'),
-  operation({
+  commandOperation({
     method: 'POST',
     path: '/user-tasks/{userTaskKey}/assignment',
     summary: 'Assign a user task, or claim it with allowOverride: false',
-    writes: true,
-    permission: assignUserTask.permission,
+    command: assignUserTask,
     body: jsonBody(userTaskAssignmentRequest),
-    response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey }, body }, call) => {
-      await call.send(assignUserTask, {
-        ...body,
-        userTaskKey: givenKey(userTaskKey),
-        assignee: body.assignee ?? '',
-      });
-    },
+    request: ({ path: { userTaskKey }, body }) => ({
+      ...body,
+      userTaskKey: givenKey(userTaskKey),
+      assignee: body.assignee ?? '',
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/user-tasks/{userTaskKey}/assignee',
     summary: 'Remove the assignee of a user task',
-    writes: true,
-    permission: unassignUserTask.permission,
-    response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey } }, call) => {
-      await call.send(unassignUserTask, { userTaskKey: givenKey(userTaskKey) });
-    },
+    command: unassignUserTask,
+    query: { expectedAssignee: optional(text) },
+    request: ({ path: { userTaskKey }, query: { expectedAssignee: assignee } }) => ({
+      userTaskKey: givenKey(userTaskKey),
+      expected: { assignee },
+    }),
   }),
-  operation({
+  commandOperation({
     method: 'PATCH',
     path: '/user-tasks/{userTaskKey}',
     summary: 'Change the dates, candidates or priority of a user task',
-    writes: true,
-    permission: updateUserTask.permission,
+    command: updateUserTask,
     body: optionalJsonBody(userTaskUpdateRequest),
-    response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey }, body: { changeset, action } }, call) => {
-      await call.send(updateUserTask, {
-        userTaskKey: givenKey(userTaskKey),
-        changeset: changeset ?? {},
-        action,
-      });
-    },
+    request: ({ path: { userTaskKey }, body: { changeset, action, expected } }) => ({
+      userTaskKey: givenKey(userTaskKey),
+      changeset: changeset ?? {},
+      expected,
+      action,
+    }),
   }),
   operation({
     method: 'POST',
@@ -90,20 +86,15 @@ export const USER_TASK_OPERATIONS = [
     permission: completeUserTask.permission,
     body: optionalJsonBody(userTaskCompletionRequest),
     response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey }, body: { variables, action, keptValues } }, call) => {
-      await call.send(completeUserTask, {
-        userTaskKey: givenKey(userTaskKey),
-        variables: variables ?? '',
-        keptValues,
-        action,
-      });
+    handle: async ({ path: { userTaskKey }, body: { variables = '', expectedVariables, ...rest } }, call) => {
+      const digests = expectedVariables && (await digestsForEngine(userTaskKey, expectedVariables, call));
+      await call.send(completeUserTask, { ...rest, userTaskKey: givenKey(userTaskKey), variables, digests });
     },
   }),
   operation({
     method: 'GET',
     path: '/user-tasks/{userTaskKey}/form',
     summary: 'The linked or embedded form of a user task; 204 if it has none, or an external one',
-    writes: false,
     permission: READS_USER_TASKS,
     response: ok(formResult),
     handle: async ({ path: { userTaskKey } }, call) => {
@@ -150,9 +141,7 @@ async function readableAuditEntries(userTaskKey: string, call: Call): Promise<re
   if (processIds === undefined) return [];
   const readModel = await call.readModel();
   if ((await readModel.find('user-tasks', userTaskKey, unrestricted.access)) === undefined)
-    return [
-      { kind: 'field', field: 'processDefinitionId', comparison: { operator: '$in', value: processIds } },
-    ];
+    return [isIn('processDefinitionId', processIds)];
   await entity('user-tasks', userTaskKey, call);
   return [];
 }
@@ -185,16 +174,7 @@ function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: 
     body: optionalJsonBody(searchRequest(userTaskVariableFilter, ...variableResource.sortFields)),
     response: ok(pageOf(variableResource.searchResult)),
     handle: async ({ path: { userTaskKey }, body, query }, call) => {
-      const task = await entity('user-tasks', userTaskKey, call.withAllPermissions());
-      // A caller who may read the task may also read its variables, because no form could be filled in otherwise (spec 32 §4).
-      if (
-        !isPermitted(
-          call.access.permissions,
-          'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
-          task.processDefinitionId,
-        )
-      )
-        await entity('user-tasks', userTaskKey, call);
+      const task = await taskWithReadableVariables(userTaskKey, call);
       const filters = [
         is('processInstanceKey', task.processInstanceKey),
         is(field, task.elementInstanceKey),
@@ -213,6 +193,37 @@ function variables(name: string, field: 'visibleFrom' | 'effectiveIn', summary: 
   });
 }
 
-function is(field: string, value: string): Filter {
-  return { kind: 'field', field, comparison: { operator: '$eq', value } };
+async function taskWithReadableVariables(userTaskKey: string, call: Call) {
+  const task = await entity('user-tasks', userTaskKey, call.withAllPermissions());
+  // A caller who may read the task may also read its variables, because no form could be filled in otherwise (spec 32 §4).
+  return mayRead(call, task.processDefinitionId) ? task : entity('user-tasks', userTaskKey, call);
+}
+
+/**
+ * Compares a task's variables with the digests of what the caller has read, and returns the digests of the unmasked values, which
+ * the engine compares. A caller's digest is never compared with an unmasked value, because that would confirm a guess.
+ * @returns undefined if the task has ended, which the engine reports, or if a broker cannot read the condition yet
+ */
+async function digestsForEngine(userTaskKey: string, expected: ReadonlyMap<string, string>, call: Call) {
+  const task = await taskWithReadableVariables(userTaskKey, call);
+  if (task.completionDate !== null || expected.size === 0) return undefined;
+  const [names, reader] = [[...expected.keys()], call.withAllPermissions()];
+  const inInstance = is('processInstanceKey', task.processInstanceKey);
+  const filter = allOf(inInstance, is('effectiveIn', task.elementInstanceKey), isIn('name', names));
+  const digestsWith = async (maskedVariables: readonly string[]) => {
+    const request = { filter, sort: [], page: { kind: 'offset', from: 0, limit: names.length } } as const;
+    const { items } = await foundVariables(request, false, reader, { ...reader.access, maskedVariables });
+    const forForm = formValueMask(maskedVariables);
+    const digestOf = (value: string) => createHash('sha256').update(forForm(value)).digest('hex');
+    return new Map(items.map(({ name, value }) => [name, digestOf(value)]));
+  };
+  // The unmasked values are read first, so that a change between the two queries fails one of the two comparisons.
+  const real = await digestsWith([]);
+  const shown = await digestsWith(call.access.maskedVariables);
+  const outdated = names.filter((name) => expected.get(name) !== (shown.get(name) ?? ''));
+  const subject = `user task with key '${userTaskKey}'`;
+  if (outdated.length > 0) throw conflict(errorMessageOf('CHANGED_SINCE_READ', subject, outdated.join(', ')));
+  const level = call.services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity;
+  if (level < FEATURE_LEVELS.GREVY_2_0) return undefined;
+  return JSON.stringify(Object.fromEntries(names.map((name) => [name, real.get(name) ?? ''])));
 }

@@ -41,8 +41,7 @@ export const VARIABLE_OPERATIONS = [
     body: optionalJsonBody(variableNameResource.searchRequest),
     response: ok(pageOf(variableNameResource.searchResult)),
     handle: async ({ path: { processDefinitionKey }, body }, call) => {
-      const readModel = await call.readModel();
-      const names = await readModel.ask('variable-names', { processDefinitionKey }, call.access);
+      const names = await call.ask('variable-names', { processDefinitionKey });
       return searchInMemory(
         names.map((name) => ({ item: { name }, position: name })),
         body,
@@ -55,12 +54,13 @@ export async function foundVariables(
   request: SearchRequest,
   truncatesValues: boolean,
   call: Call,
+  access = call.access,
 ): Promise<SearchPage<Variable>> {
   const readModel = await call.readModel();
-  const page = await readModel.search('variables', queryOf(request, call), call.access);
+  const page = await readModel.search('variables', queryOf(request, call), access);
   if (truncatesValues) return searchResult(page);
-  const items = await wholeValues(page.items, call.access, ({ variableKey }) =>
-    readModel.find('variables', variableKey, call.access),
+  const items = await wholeValues(page.items, access, ({ variableKey }) =>
+    readModel.find('variables', variableKey, access),
   );
   return searchResult({ ...page, items });
 }

@@ -39,8 +39,7 @@ export const WAIT_STATE_OPERATIONS = [
     body: optionalJsonBody(elementWaitStateResource.searchRequest),
     response: ok(pageOf(elementWaitStateResource.searchResult)),
     handle: async ({ body: { filter, sort, page } }, call) => {
-      const readModel = await call.readModel();
-      const found = await readModel.ask('wait-states', { filter, sort, page }, call.access);
+      const found = await call.ask('wait-states', { filter, sort, page });
       return searchResult({ ...found, items: found.items.map(({ waitState }) => waitState) });
     },
   }),
@@ -48,12 +47,10 @@ export const WAIT_STATE_OPERATIONS = [
     method: 'GET',
     path: '/process-instances/{processInstanceKey}/statistics/wait-states',
     summary: 'How many instances of each element are waiting in a process instance',
-    writes: false,
     permission: READS_INSTANCES,
     response: ok(object({ items: listOf(object({ elementId: text, waitingCount: int64 })) })),
     handle: async ({ path: { processInstanceKey } }, call) => {
-      const readModel = await call.readModel();
-      const places = await readModel.ask('waiting-reasons', { processInstanceKey }, call.access);
+      const places = await call.ask('waiting-reasons', { processInstanceKey });
       const waits = places.filter(({ reason }) => WAIT_STATE_REASONS.has(reason.kind));
       // An element instance counts once, however many things it waits for.
       const elementIds = new Map(waits.map((wait) => [wait.elementInstanceKey, wait.elementId]));

@@ -16,6 +16,7 @@ import type { Call } from '../call.js';
 import { MAX_FOUND_CASES } from '../limits.js';
 import { found } from '../search.js';
 import { onePerCase } from './one-per-case.js';
+import { isIn } from '../conditions.js';
 
 const NEWEST_FIRST = [{ field: 'startDate', order: 'DESC' }] as const;
 
@@ -40,7 +41,7 @@ export async function listWithCases(
 ): Promise<ListWithCases> {
   const matching = await findByWords(request.filter, words, call);
   const matchingKeys = matching?.items.map(({ key }) => key);
-  const filter = matchingKeys === undefined ? request.filter : hasKeyAmong(matchingKeys);
+  const filter = matchingKeys === undefined ? request.filter : isIn('processInstanceKey', matchingKeys);
   const whole = await found('process-instances', { ...request, filter }, call);
   const matches = isOnePerCase ? await allMatches(whole, { ...request, filter }, call) : [];
   const chosenKeys = onePerCase(matches, request.filter);
@@ -49,13 +50,20 @@ export async function listWithCases(
   const { items, page } =
     omittedInstances === 0
       ? whole
-      : await found('process-instances', { ...request, filter: hasKeyAmong(chosenKeys) }, call);
+      : await found(
+          'process-instances',
+          { ...request, filter: isIn('processInstanceKey', chosenKeys) },
+          call,
+        );
   const listedKeys = items.map(({ processInstanceKey }) => processInstanceKey);
   const isByValue = words.contains.trim() !== '';
   const named =
     (matching !== undefined && !isByValue) || items.length === 0
       ? matching
-      : await askCases({ filter: hasKeyAmong(listedKeys), text: '', limit: items.length }, call);
+      : await askCases(
+          { filter: isIn('processInstanceKey', listedKeys), text: '', limit: items.length },
+          call,
+        );
   const names = new Map(named?.items.map(({ key, caseName }) => [key, caseName ?? null]));
   return {
     items: items.map((item) => ({ ...item, caseName: names.get(item.processInstanceKey) ?? null })),
@@ -102,7 +110,13 @@ export async function findByWords(filter: Filter, words: Words, call: Call): Pro
   const [caseName, contains, limit] = [words.caseName.trim(), words.contains.trim(), MAX_FOUND_CASES];
   const byName = caseName === '' ? undefined : await askCases({ filter, text: caseName, limit }, call);
   if (contains === '') return byName;
-  const among = byName === undefined ? filter : hasKeyAmong(byName.items.map(({ key }) => key));
+  const among =
+    byName === undefined
+      ? filter
+      : isIn(
+          'processInstanceKey',
+          byName.items.map(({ key }) => key),
+        );
   const maxSearched = words.maxSearchedInstances;
   const byValue = await askCases(
     { filter: among, text: contains, limit, maxSearched, isInValues: true },
@@ -112,10 +126,5 @@ export async function findByWords(filter: Filter, words: Words, call: Call): Pro
 }
 
 async function askCases(query: Omit<CasesQuery, 'kind' | 'sort'>, call: Call): Promise<Cases> {
-  const readModel = await call.readModel();
-  return readModel.ask('cases', { ...query, kind: 'process-instances', sort: NEWEST_FIRST }, call.access);
-}
-
-export function hasKeyAmong(value: readonly string[]): Filter {
-  return { kind: 'field', field: 'processInstanceKey', comparison: { operator: '$in', value } };
+  return call.ask('cases', { ...query, kind: 'process-instances', sort: NEWEST_FIRST });
 }

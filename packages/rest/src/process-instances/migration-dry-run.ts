@@ -22,6 +22,7 @@ import {
   keyToText,
   type MigrationReport,
 } from '@grevy/protocol';
+import { conflictRejectionOf } from '@grevy/protocol/migration-conflicts';
 import { selectItems } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import {
@@ -30,25 +31,29 @@ import {
   SAMPLED_INSTANCES_OF_MIGRATION,
 } from '../limits.js';
 import { checkSelection } from '../permissions.js';
+import { withinSnapshot } from '../selection-snapshot.js';
 import { checkVariables } from './missing-variables.js';
 
 type Request = Read<typeof automaticBatchMigration>;
 
-/** The outcome for one instance, which is a rejection or any number of findings. */
+/** The outcome for one instance, which has findings and a fingerprint unless more than a conflict rejects it. */
 type Outcome = Pick<MigrationDryRun, 'rejections' | 'fingerprints'> & Partial<MigrationResult>;
 
 export async function dryRunMigration(request: Request, call: Call): Promise<MigrationDryRun> {
   const selected = await selectedKeys(request, MAX_DRY_RUN_INSTANCES, call);
   const keys = selected.slice(0, MAX_DRY_RUN_INSTANCES);
   const outcomes = await checkAll(keys, request, call);
-  const migratable = keys.filter((_, index) => outcomes[index]?.rejections.length === 0);
+  // An instance that only a conflict rejects is checked too, so that the caller sees all findings before accepting the conflict.
+  const mappable = keys.filter((_, index) => outcomes[index]?.fingerprints.length === 1);
   const rejections = outcomes.flatMap((each) => each.rejections);
-  const findings = { ...groupedByChange(outcomes), ...(await checkVariables(migratable, request, call)) };
+  const findings = { ...groupedByChange(outcomes), ...(await checkVariables(mappable, request, call)) };
   return {
     checked: keys.length,
-    migratable: migratable.length,
+    migratable: outcomes.length - rejections.length,
     rejections: groupedByReason(rejections),
     ...findings,
+    partlyComparedInstances: 0,
+    instancesWithUncheckedTokens: 0,
     conflicts: conflictsOf(findings),
     fingerprints: outcomes.flatMap(({ fingerprints }) => fingerprints),
     isIncomplete: selected.length > keys.length,
@@ -61,16 +66,20 @@ export async function sampleChanges(request: Request, call: Call): Promise<Migra
   return groupedByChange(await checkAll(selected.slice(0, SAMPLED_INSTANCES_OF_MIGRATION), request, call));
 }
 
-export function migrationRequestOf(key: string, plan: Omit<Request, 'filter'>): MigrateProcessInstance {
+export function migrationRequestOf(
+  key: string,
+  plan: Omit<Request, 'filter' | 'snapshot'>,
+): MigrateProcessInstance {
   return {
     processInstanceKey: givenKey(key),
     targetProcessDefinitionKey: givenKey(plan.targetProcessDefinitionKey),
     mappingInstructions: plan.mappingInstructions,
     mapsEqualIds: true,
     resubscribedIds: plan.resubscribeElementIds,
-    recreatedJobIds: plan.recreateJobElementIds ?? [],
+    recreatedJobIds: plan.recreateJobElementIds,
     replacedFormIds: plan.replaceFormElementIds,
     updatedTaskIds: plan.updateTaskElementIds,
+    acceptedConflictIds: plan.acceptedConflictIds,
   };
 }
 
@@ -92,11 +101,16 @@ function withoutTexts(kept: KeptPropertyValue): KeptPropertyValue {
 }
 
 /** Returns the keys of the matching instances. It returns more than `limit` keys if more instances match. */
-async function selectedKeys({ filter }: Request, limit: number, call: Call): Promise<readonly string[]> {
+async function selectedKeys(
+  { filter, snapshot }: Request,
+  limit: number,
+  call: Call,
+): Promise<readonly string[]> {
   checkSelection('MIGRATE_PROCESS_INSTANCE', filter, call);
   const keys: string[] = [];
   const readModel = await call.currentReadModel();
-  for await (const items of selectItems(readModel, 'MIGRATE_PROCESS_INSTANCE', filter, call.access)) {
+  const selected = selectItems(readModel, 'MIGRATE_PROCESS_INSTANCE', filter, call.access);
+  for await (const items of withinSnapshot(selected, snapshot)) {
     keys.push(...items.map(({ itemKey }) => keyToText(itemKey)));
     if (keys.length > limit) break;
   }
@@ -115,15 +129,20 @@ async function checkAll(keys: readonly string[], request: Request, call: Call): 
 }
 
 async function check(key: string, request: Request, call: Call): Promise<Outcome> {
+  const rejectionsFor = (reason: string | undefined) =>
+    reason === undefined
+      ? []
+      : [{ reason: withoutInstance(reason, key), count: 1, processInstanceKeys: [key] }];
   try {
     const changes = await call.send(checkMigration, migrationRequestOf(key, request));
-    const { fingerprint } = changes;
-    const fingerprints = fingerprint === '' ? [] : [{ processInstanceKey: key, fingerprint }];
-    return { rejections: [], fingerprints, ...migrationResultOf(key, changes, call) };
+    const fingerprints = [{ processInstanceKey: key, fingerprint: changes.fingerprint }];
+    const rejections = rejectionsFor(
+      conflictRejectionOf(key, changes.tokenConflicts, request.acceptedConflictIds),
+    );
+    return { rejections, fingerprints, ...migrationResultOf(key, changes, call) };
   } catch (error) {
     if (!(error instanceof RejectionError)) throw error;
-    const rejection = { reason: withoutInstance(error.reason, key), count: 1, processInstanceKeys: [key] };
-    return { rejections: [rejection], fingerprints: [] };
+    return { rejections: rejectionsFor(error.reason), fingerprints: [] };
   }
 }
 

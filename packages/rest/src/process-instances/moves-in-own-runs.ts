@@ -9,10 +9,8 @@ import {
   type MoveInstruction,
 } from '@grevy/gateway/commands/modify-process-instance';
 import type { ValueOf } from '@grevy/protocol';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { Call } from '../call.js';
-
-/** The phrase by which the engine's rejection is recognized when a flow scope has several active instances (spec 11 §11.16.1). */
-const SEVERAL_RUNS = 'more than one active instance';
 
 /**
  * Sends a process instance modification. The engine rejects a move if the target's scope has several active instances. The
@@ -26,7 +24,8 @@ export async function modifyInOwnRuns(
   try {
     return await call.send(modifyProcessInstance, request);
   } catch (error) {
-    const isAmbiguous = error instanceof RejectionError && error.reason.includes(SEVERAL_RUNS);
+    const isAmbiguous =
+      error instanceof RejectionError && errorReasonOf(error.reason)?.kind === 'AMBIGUOUS_SCOPE';
     if (!isAmbiguous || request.moveInstructions.every(hasChosenScope)) throw error;
     const moveInstructions = request.moveInstructions.map((move) =>
       hasChosenScope(move) ? move : { ...move, inferAncestorScopeFromSourceHierarchy: true },

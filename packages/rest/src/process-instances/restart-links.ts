@@ -1,22 +1,17 @@
 /** Follows the links between restarted instances and their sources (ADR 320). */
 import type { ErasurePreview, RestartLinks } from '@grevy/api';
-import { FEATURE_LEVELS, FULL_ACCESS, keyFromText, keyToText } from '@grevy/protocol';
+import { FULL_ACCESS, keyFromText, keyToText } from '@grevy/protocol';
 import { inPages, type ReadModel } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { entity } from '../entity.js';
 
-export function haveAllBrokers(level: keyof typeof FEATURE_LEVELS, { services }: Call): boolean {
-  return (services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS[level];
-}
-
 export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
   const { processInstanceKey, endDate } = await entity('process-instances', key, call);
-  const readModel = await call.readModel();
-  // Skip the query while a broker is older than 1.6. Such a broker does not support the query, and cannot restart instances
-  // either.
-  const found = haveAllBrokers('GREVY_1_6', call)
-    ? await readModel.ask('restart-links', { processInstanceKey, hasEnded: endDate !== null }, FULL_ACCESS)
-    : [];
+  const found = await call.ask(
+    'restart-links',
+    { processInstanceKey, hasEnded: endDate !== null },
+    FULL_ACCESS,
+  );
   const links = found.flatMap((each) => each.links);
   return {
     restartedFrom: links.find((link) => link.processInstanceKey === processInstanceKey)?.sourceKey ?? null,
@@ -31,7 +26,6 @@ export async function linksOf(key: string, call: Call): Promise<RestartLinks> {
 export async function linkedKeysOf(
   keys: readonly string[],
   readModel: ReadModel,
-  call: Call,
 ): Promise<readonly string[]> {
   const ask = async ([processInstanceKey = '', ...otherKeys]: readonly string[]) =>
     (
@@ -39,9 +33,8 @@ export async function linkedKeysOf(
     ).flatMap(({ links }) => links);
   const all = new Set(keys);
   const given = all.size;
-  for (let next = haveAllBrokers('GREVY_1_6', call) ? keys : []; next.length > 0;) {
-    const links = haveAllBrokers('GREVY_1_7', call) ? await inPages(next, ask) : [];
-    if (!haveAllBrokers('GREVY_1_7', call)) for (const key of next) links.push(...(await ask([key])));
+  for (let next = keys; next.length > 0;) {
+    const links = await inPages(next, ask);
     next = [...new Set(links.flatMap((link) => [link.sourceKey, link.processInstanceKey]))].filter(
       (key) => !all.has(key),
     );
@@ -56,9 +49,8 @@ export async function linkedKeysOf(
 export async function linkedInstancesOf(
   keys: readonly string[],
   readModel: ReadModel,
-  call: Call,
 ): Promise<ErasurePreview['linked']> {
-  const linked = (await linkedKeysOf(keys, readModel, call)).flatMap((key) => keyFromText(key) ?? []);
+  const linked = (await linkedKeysOf(keys, readModel)).flatMap((key) => keyFromText(key) ?? []);
   const instances = await inPages(linked, (page) =>
     readModel.ask('case-instances', { keys: page }, FULL_ACCESS),
   );

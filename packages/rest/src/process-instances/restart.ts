@@ -12,10 +12,11 @@ import type {
   SinceCancellation,
   restartRequest,
 } from '@grevy/api';
-import { GrpcError, RejectionError, StatusCode, UpgradeNotFinishedError } from '@grevy/gateway';
+import { GrpcError, RejectionError, StatusCode } from '@grevy/gateway';
 import { restartProcessInstance, type RestartPlan } from '@grevy/gateway/commands/restart-process-instance';
 import {
   documentEntries,
+  FEATURE_LEVELS,
   FULL_ACCESS,
   insufficientPermissionsReason,
   isPermitted,
@@ -23,7 +24,7 @@ import {
   keyToText,
   NO_KEY,
   unlimitedPermissions,
-  upgradeNotFinishedMessage,
+  upgradeObstacleOf,
 } from '@grevy/protocol';
 import { type ReadModel, referencesIn } from '@grevy/read-model';
 import type { Call } from '../call.js';
@@ -32,7 +33,7 @@ import { distinctStores } from '../documents/document-stores.js';
 import { asDamaged } from '../documents/document-sweep.js';
 import { entity, noSuch } from '../entity.js';
 import { forbidden } from '../problem.js';
-import { haveAllBrokers, linkedKeysOf } from './restart-links.js';
+import { linkedKeysOf } from './restart-links.js';
 
 type Request = Read<typeof restartRequest>;
 
@@ -61,10 +62,7 @@ export async function restart(
     (permission) => !isPermitted(unlimitedPermissions(call.access.permissions), permission, id),
   );
   if (missing !== undefined) throw forbidden(insufficientPermissionsReason(missing, id));
-  if (!haveAllBrokers('GREVY_1_6', call))
-    throw new UpgradeNotFinishedError(upgradeNotFinishedMessage('A restart'));
 
-  const isUpgraded = haveAllBrokers('GREVY_1_7', call);
   const from = request.from ?? 'CANCELLATION';
   const nothing: RestartOutcome = {
     ...{ sourceProcessInstanceKey: sourceKey, from, elementIds: [], differences: [] },
@@ -103,12 +101,16 @@ export async function restart(
   if (source === undefined) throw noSuch('process-instances', key);
   const base64 = await modelOf(processDefinitionKey, readModel);
   if (base64 === undefined) return refused(VERSION_DELETED);
+  const linkedKeys = [sourceKey, ...(await linkedKeysOf([sourceKey], readModel))];
+  const topology = call.services.gateway.bus.topology();
+  const isUpgraded = (topology?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_2_0;
   const input = {
     source,
     model: { id, base64 },
     version: instance.processDefinitionVersion,
-    linkedKeys: [sourceKey, ...(await linkedKeysOf([sourceKey], readModel, call))],
-    since: isUpgraded ? await sinceCancellation(instance, source, readModel, call) : undefined,
+    linkedKeys,
+    upgradeObstacle: isUpgraded ? undefined : upgradeObstacleOf(topology),
+    since: await sinceCancellation(instance, source, linkedKeys, readModel, call),
     rerunElementIds: request.rerunElementIds ?? [],
     acceptLostCompensation: request.acceptLostCompensation === true,
   };
@@ -120,7 +122,7 @@ export async function restart(
     const { processInstanceKey, isRepeated, conflict } = await call.send(restartProcessInstance, {
       sourceKey: keyFromText(sourceKey) ?? NO_KEY,
       processDefinitionKey: keyFromText(processDefinitionKey) ?? NO_KEY,
-      ...{ tenantId, source, plan, isDryRun, isUpgraded },
+      ...{ tenantId, source, plan, isDryRun },
     });
     if (conflict !== 'NONE')
       return { ...planned, refusals: [CONFLICTS[conflict](keyToText(processInstanceKey))] };
@@ -132,15 +134,19 @@ export async function restart(
 }
 
 async function sinceCancellation(
-  { processInstanceKey, processDefinitionId, tenantId }: ProcessInstance,
+  { processInstanceKey, processDefinitionId, tenantId, startDate }: ProcessInstance,
   { businessId, details }: RestartSource,
+  linkedKeys: readonly string[],
   readModel: ReadModel,
   call: Call,
-): Promise<readonly SinceCancellation[] | undefined> {
-  if (details === undefined) return undefined;
+): Promise<readonly SinceCancellation[]> {
   const { awaitedMessages, stoppedMs } = details;
   const query = { processInstanceKey, processDefinitionId, tenantId, businessId, awaitedMessages, stoppedMs };
-  return readModel.ask('since-cancellation', { ...query, nowMs: call.services.runtime.now() }, FULL_ACCESS);
+  return readModel.ask(
+    'since-cancellation',
+    { ...query, linkedKeys, startedMs: Date.parse(startDate), nowMs: call.services.runtime.now() },
+    FULL_ACCESS,
+  );
 }
 
 const refusal = (kind: RestartRefusal['kind'], message: string): RestartRefusal => ({
@@ -157,6 +163,11 @@ const CONFLICTS = {
     refusal('ALREADY_RESTARTED', `It has already been restarted from another point, as the instance ${key}.`),
   BUSINESS_ID_TAKEN: (key: string) =>
     refusal('BUSINESS_ID_TAKEN', `Its business ID is taken by the instance ${key}.`),
+  CORRELATION_KEY_TAKEN: (key: string) =>
+    refusal(
+      'CORRELATION_KEY_TAKEN',
+      `${key === keyToText(NO_KEY) ? 'Another instance' : `The instance ${key}`} holds the correlation key of its start message.`,
+    ),
 };
 
 function stateRefusal(instance: ProcessInstance, from: RestartPreview['from']): RestartRefusal | undefined {
@@ -238,10 +249,6 @@ function refusalOf(error: unknown): RestartRefusal {
       return VERSION_DELETED;
     case 'EXCEEDED_BATCH_RECORD_SIZE':
       return tooLarge;
-    // During a rolling upgrade, the engine reports a taken business ID with this rejection. After the upgrade, it reports the
-    // conflict in a regular response instead.
-    case 'ALREADY_EXISTS':
-      return refusal('BUSINESS_ID_TAKEN', 'Its business ID is taken by another instance.');
     case 'INVALID_ARGUMENT':
       return refusal('REJECTED', `${reason}.`);
     default:

@@ -4,11 +4,12 @@ import { isPermitted } from '@grevy/protocol';
 import { hasNoneStartEvent, type Query, type ReadModel } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import type { RestServices } from '../rest-services.js';
+import { is } from '../conditions.js';
 
 export const CREATES_INSTANCES = 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE';
 
 const LATEST_VERSIONS: Query = {
-  filter: { kind: 'field', field: 'isLatestVersion', comparison: { operator: '$eq', value: true } },
+  filter: is('isLatestVersion', true),
   sort: [],
   maxTotal: 0,
   page: { kind: 'offset', from: 0, limit: MAX_PAGE_ITEMS },

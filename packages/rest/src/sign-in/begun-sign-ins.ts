@@ -1,4 +1,5 @@
 /** The cookies of unfinished sign-ins at the issuer. Each sign-in has its own cookie, because every browser tab may begin one. */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { MAX_BEGUN_SIGN_INS_LENGTH, SIGN_IN_TIMEOUT_S } from '../limits.js';
 import { cookieOf, cookieText } from './cookies.js';
 import type { SignInSecrets } from './issuer.js';
@@ -34,16 +35,12 @@ export function cookieToFinish({ state }: Begun, request: BrowserRequest): strin
 export function begunOf({ incoming, url }: BrowserRequest): Begun | undefined {
   const { headers } = incoming.request;
   const value = cookieOf(headers, nameOf(url.searchParams.get('state') ?? ''));
-  try {
-    const text = Buffer.from(value ?? '', 'base64url').toString();
-    const { state, nonce, verifier, to } = JSON.parse(text) as Partial<Record<keyof Begun, unknown>>;
-    return [state, nonce, verifier, to].every((each) => typeof each === 'string') &&
-      /^[\w-]+$/.test(String(state))
-      ? { state: String(state), nonce: String(nonce), verifier: String(verifier), to: String(to) }
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const text = Buffer.from(value ?? '', 'base64url').toString();
+  const { state, nonce, verifier, to } = (tryParseJson(text) ?? {}) as Partial<Record<keyof Begun, unknown>>;
+  return [state, nonce, verifier, to].every((each) => typeof each === 'string') &&
+    /^[\w-]+$/.test(String(state))
+    ? { state: String(state), nonce: String(nonce), verifier: String(verifier), to: String(to) }
+    : undefined;
 }
 
 function cookie(name: string, value: string, { address }: BrowserRequest): string {

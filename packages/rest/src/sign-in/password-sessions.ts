@@ -7,6 +7,7 @@ import type { AuditReporter, Peer, PasswordSignIn } from '@grevy/gateway';
 import type { ChangedPassword } from '@grevy/gateway/commands/change-own-password';
 import type { User } from '@grevy/identity';
 import type { Runtime } from '@grevy/protocol';
+import { formFields } from '../http/request-body.js';
 import { refusalOfOrigin } from '../http/site-guard.js';
 import { MAX_SIGN_IN_FORM_BYTES, PASSWORD_SESSION_MS } from '../limits.js';
 import { badRequest, problemOf } from '../problem.js';
@@ -64,7 +65,7 @@ export class PasswordSessions implements SignInMethod {
     const refusal = refusalOfOrigin(request.headers, browserRequest.address);
     if (refusal !== undefined) throw refusal;
     const body = await browserRequest.incoming.readBody(MAX_SIGN_IN_FORM_BYTES).catch(() => '');
-    const form = new URLSearchParams(body.toString());
+    const form = formFields(body, 'The form');
     const [username, password] = [form.get('username'), form.get('password')];
     if (username === null || password === null) {
       throw badRequest(

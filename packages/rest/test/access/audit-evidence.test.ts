@@ -132,3 +132,30 @@ it.each([
       ]);
   },
 );
+
+it('marks where it has cut the instructions of a rejected start', async () => {
+  await deploy('claim');
+  const headers = caller('wordy', { 'PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE': ['*'] }, [], ['b']);
+  const startInstructions = Array.from({ length: 100 }, (_, index) => ({ elementId: `missing-${index}` }));
+  await post(
+    '/process-instances',
+    { tenantId: 'b', processDefinitionId: 'claim', startInstructions },
+    headers,
+  );
+
+  await expect
+    .poll(() => entries({ actorId: 'wordy' }), EVENTUALLY)
+    .toMatchObject([{ result: 'FAIL', entityDescription: expect.stringMatching(/…\)$/) }]);
+});
+
+it('shows no key of an evaluation that the gateway has rejected', async () => {
+  await post(
+    '/decision-definitions/evaluation',
+    { decisionDefinitionId: 'price', tenantId: 'a' },
+    readerOf('x', 'b'),
+  );
+
+  await expect
+    .poll(() => entries({ entityType: 'DECISION' }), EVENTUALLY)
+    .toMatchObject([{ result: 'FAIL', entityKey: 'price', decisionEvaluationKey: null }]);
+});

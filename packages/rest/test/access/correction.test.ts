@@ -70,3 +70,22 @@ it('names the lost fields only to a caller who may read them', async () => {
   expect(await lostFor(OPERATOR)).toMatchObject({ lostFields: [], hasMoreLostFields: true });
   expect(await lostFor(ADMIN)).toMatchObject({ lostFields: ['iban'], hasMoreLostFields: false });
 });
+
+it('checks many cases in one request, which needs the permission for each of them', async () => {
+  await failed('payout');
+  await failed('payout');
+  const incidents = (await search('incidents', { processDefinitionId: 'payout', state: 'ACTIVE' })).slice(-2);
+  const variables = { payee: { iban: 'changed' } };
+  const path = `/element-instances/${incidents[1].processInstanceKey}/variables`;
+  await send(server, 'PUT', path, { headers: ADMIN, body: { variables } });
+  const cases = incidents.map(({ incidentKey }) => ({ incidentKey }));
+  const alone = [];
+  for (const { incidentKey } of cases)
+    alone.push((await post(`/grevy/incidents/${incidentKey}/correction/dry-run`, {})).body.kept);
+  const check = (headers) => post('/grevy/incidents/correction/dry-run', { cases }, headers);
+
+  expect(alone[1]).toMatchObject([{ name: 'iban' }]);
+  expect((await check(ADMIN)).body.items.map(({ kept }) => kept)).toEqual(alone);
+  const stranger = caller('carl', { 'PROCESS_DEFINITION.UPDATE_PROCESS_INSTANCE': ['other'] });
+  expect((await check(stranger)).status).toBe(403);
+});

@@ -26,7 +26,7 @@ beforeAll(async () => {
   });
   for (const id of ['order', 'other']) await deployed(server, oneStepProcess(id, STEPS.job), 'a.bpmn', ADMIN);
   await fail('other', 'Declined');
-  for (const message of ['Okafor is unknown', 'Okafor is unknown', 'No card of "Okafor"'])
+  for (const message of ['Okafor is unknown', 'Okafor is unknown', 'No card of customer "Okafor"'])
     await fail('order', message);
   for (const message of [...Array(5).fill('Okafor got status 503'), 'Rare']) await fail('order', message, 1);
   await send(server, 'PUT', '/clock', { headers: ADMIN, body: { timestamp: Date.now() + 20_000 } });
@@ -41,7 +41,7 @@ it('lists and counts only the readable processes, with neither a masked value no
   const { items, totals, unchecked } = await problemsOf(READER);
   expect(items).toMatchObject([
     { kind: 'incidents', errorMessage: '(hidden) is unknown' },
-    { kind: 'incidents', errorMessage: 'No card of "(hidden)"', causeId: expect.any(String) },
+    { kind: 'incidents', errorMessage: 'No card of customer "(hidden)"', causeId: expect.any(String) },
     { kind: 'failing-jobs', errorMessage: '(hidden) got status 503' },
   ]);
   expect(JSON.stringify(items[0])).not.toMatch(/cause|"key"/);

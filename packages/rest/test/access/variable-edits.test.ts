@@ -188,6 +188,13 @@ it('corrects the case as its preview says, and audits each variable', { tags: 'l
   expect(await search('process-instances', withCoupon)).toEqual([]);
 });
 
+it('reports the same with a comparison of a partly masked value as without it', async () => {
+  const { preview } = await failed();
+  const edit = { path: 'customer.note', value: 'Hi' };
+  const check = { path: 'customer', expected: { ...CASE.customer, iban: '(hidden)' } };
+  expect((await preview({ edits: [edit, check] })).body).toEqual((await preview({ edits: [edit] })).body);
+});
+
 it('finds no user task by a removed variable', async () => {
   const key = await start('review');
   const byCoupon = {
@@ -206,14 +213,14 @@ it('names the override in a rejection that guesses', async () => {
   expect((await correct({ variables, force: true })).status).toBe(204);
 });
 
-it('says which running step keeps an old value, and refreshes it on request', { tags: 'long' }, async () => {
+it('refreshes a running step, or else says that it keeps an old value', { tags: 'long' }, async () => {
   const path = `/grevy/element-instances/${await start('payout')}/variable-edits`;
   const edits = [{ path: 'customer.iban', value: NEW }];
-  expect((await post(`${path}/dry-run`, { edits })).body).toMatchObject({
+  expect((await post(`${path}/dry-run`, { edits, refreshCopies: false })).body).toMatchObject({
     changes: [{ kind: 'REPLACED', path: 'customer.iban' }],
     kept: [{ kind: 'COPY', name: 'account', elementId: 'pay', isRefreshable: true }],
   });
-  expect((await post(path, { edits, refreshCopies: true })).body.kept).toEqual([]);
+  expect((await post(path, { edits })).body.kept).toEqual([]);
   const exact = `{"variables":{"coupon":"FALL","gross":12345678901234567890.10},"ifMissing":true}`;
   expect((await post(path, exact)).body).toMatchObject({ changes: [{ name: 'gross' }], skipped: ['coupon'] });
   expect((await activate('pay')).variables).toMatchObject({ account: NEW, coupon: 'SPRING' });
@@ -262,11 +269,11 @@ it('refreshes no copy for a caller who may not update a called process that has 
   const path = `/grevy/element-instances/${key}/variable-edits`;
   const otto = caller('otto', { [UPDATE]: ['order'], [READ]: ['order'] });
   const edits = [{ path: 'customer.note', value: 'Hello' }];
-  expect(await post(path, { edits, refreshCopies: true }, otto)).toMatchObject({
+  expect(await post(path, { edits }, otto)).toMatchObject({
     status: 403,
-    body: { detail: expect.stringMatching(/UPDATE_PROCESS_INSTANCE.*notice/) },
+    body: { detail: expect.stringMatching(/UPDATE_PROCESS_INSTANCE.*notice.*has a copy/) },
   });
-  expect((await post(path, { edits }, otto)).body).toMatchObject({
+  expect((await post(path, { edits, refreshCopies: false }, otto)).body).toMatchObject({
     changes: [{ kind: 'REPLACED', path: 'customer.note' }],
     kept: [{ kind: 'CALLED_PROCESS', elementId: 'notice' }],
   });
@@ -281,7 +288,8 @@ it('reports no change for a placeholder that keeps its value, but always one for
   };
   expect(await tried({ iban: '(hidden)' })).toEqual([]);
   expect(await tried({ iban: '(hidden)', note: 'Hello' })).toEqual(['REPLACED customer']);
-  for (const iban of [OLD, NEW]) expect(await tried({ iban })).toEqual(['REPLACED customer', 'COPY account']);
+  for (const iban of [OLD, NEW])
+    expect(await tried({ iban })).toEqual(['REPLACED customer', 'REFRESHED account']);
 });
 
 describe('the changes of a correction with whole values', () => {

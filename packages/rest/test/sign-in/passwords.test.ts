@@ -164,6 +164,8 @@ describe('a server with initial users and no other setting', () => {
     expect((await browser.logIn('demo', PASSWORD, { origin: 'https://other.example' })).status).toBe(403);
     expect((await browser.logIn('demo', 'x')).headers.get('www-authenticate')).toMatch(/^Form /);
     expect((await browser.fetch('/login', { method: 'POST', body: '{}' })).status).toBe(400);
+    const latin1 = await browser.fetch('/login', { method: 'POST', body: 'username=demo&password=J%F6rg' });
+    expect(await latin1.json()).toMatchObject({ status: 400, detail: 'The form is not encoded as UTF-8' });
     await browser.logIn('demo', PASSWORD);
     const thief = browser.copy();
     expect(await thief.me()).toMatchObject({ username: 'demo', canLogout: true });

@@ -2,8 +2,9 @@
  * Reads `multipart/form-data`, for deployments, documents and webhooks. It uses only busboy's splitter: busboy itself hides the
  * headers of a part, where the Java client puts the metadata of a document, and silently skips parts that it cannot read.
  */
-import { isUtf8 } from 'node:buffer';
 import { Dicer } from '@fastify/busboy';
+import { decodeUtf8 } from '@grevy/protocol';
+import { charsetOf, decodeText, UndecodableText } from '@grevy/protocol/text';
 import { FORM_SLICE_BYTES, MAX_FORM_BOUNDARY_LENGTH } from '../limits.js';
 import { ByteAccumulator, compacted } from '../memory/byte-accumulator.js';
 
@@ -112,7 +113,7 @@ function* takePieces(parts: OpenPart[]): Generator<FormPiece> {
 }
 
 function partOf(raw: RawHeaders): FormPart {
-  const lines = Object.entries(raw).map(([name, [value = '']]) => [name, decoded(value).trim()] as const);
+  const lines = Object.entries(raw).map(([name, [value = '']]) => [name, headerText(value).trim()] as const);
   const headers: FormPart['headers'] = Object.fromEntries(lines);
   const disposition = headers['content-disposition'];
   if (disposition === undefined) throw new MalformedFormError('a part has no Content-Disposition');
@@ -139,8 +140,10 @@ function parametersOf(value: string): ReadonlyMap<string, string> {
 
 /** Decodes an extended header parameter, such as `UTF-8''M%C3%A4rz.pdf` (RFC 8187). */
 function extendedValue(value: string | undefined): string | undefined {
-  const encoded = /^[\w-]+'[\w-]*'(.*)$/.exec(value ?? '')?.[1];
-  return encoded === undefined ? undefined : decoded(encoded.replaceAll(/%[\da-f]{2}/gi, byteOfEscape));
+  const [, charset, encoded] = /^([\w-]+)'[\w-]*'(.*)$/.exec(value ?? '') ?? [];
+  if (encoded === undefined) return undefined;
+  const bytes = Buffer.from(encoded.replaceAll(/%[\da-f]{2}/gi, byteOfEscape), 'latin1');
+  return formText(bytes, 'the name of a file', `charset=${charset}`);
 }
 
 /**
@@ -155,8 +158,22 @@ function byteOfEscape(escape: string): string {
   return String.fromCharCode(Number.parseInt(escape.slice(1), 16));
 }
 
-/** Decodes a header value. Most clients write UTF-8, and some write Latin-1. */
-function decoded(latin1: string): string {
-  const bytes = Buffer.from(latin1, 'latin1');
-  return isUtf8(bytes) ? bytes.toString() : latin1;
+/** A header declares no charset. Browsers write a file's name in UTF-8, but Camunda's Java client writes it in Latin-1. */
+function headerText(latin1: string): string {
+  return decodeUtf8(Buffer.from(latin1, 'latin1')) ?? latin1;
+}
+
+/**
+ * Decodes a field of a form or an extended parameter, in the charset that the content type declares.
+ * @param subject what the bytes are, for the error message
+ * @throws MalformedFormError
+ */
+export function formText(bytes: Uint8Array, subject: string, contentType?: string): string {
+  const charset = charsetOf(contentType);
+  try {
+    return decodeText(bytes, charset);
+  } catch (error) {
+    if (!(error instanceof UndecodableText)) throw error;
+    throw new MalformedFormError(`${subject} is not valid ${charset.toUpperCase()}. Send it as UTF-8`);
+  }
 }

@@ -11,7 +11,7 @@ import { agentOf } from './agents.js';
 import { failureOf, HttpFailure } from './http-failure.js';
 import type { OpenResponse, OutgoingRequest, StreamOptions } from './messages.js';
 import { checkRequestHeaders } from './request-headers.js';
-import { decodedBody } from './response-body.js';
+import { decodedBody, reportingProgress } from './response-body.js';
 import { retryAfterMsOf } from './retry-after.js';
 
 /** The longest delay of a timer. Node.js fires a timer with a longer delay immediately. */
@@ -115,7 +115,15 @@ export class Exchange {
       ),
       retryAfterMs: retryAfterMsOf((name) => headers[name]?.toString()),
       stream,
-      read: (maxBytes) => readAll(stream({ maxBytes }), maxBytes, tooLarge(maxBytes)),
+      read(maxBytes, onProgress) {
+        const chunks = stream({ maxBytes });
+        // The stated size of a compressed body is not that of the chunks.
+        const totalBytes =
+          headers['content-encoding'] === undefined ? Number(headers['content-length'] ?? 0) : 0;
+        const counted =
+          onProgress && reportingProgress(chunks, (doneBytes) => onProgress(doneBytes, totalBytes));
+        return readAll(counted ?? chunks, maxBytes, tooLarge(maxBytes));
+      },
       close: () => this.#fail(new Error('The response was closed.')),
     };
   }

@@ -28,6 +28,8 @@ export interface BufferedRequest extends OutgoingRequest {
   /** The maximum size of the response body, both before and after decompression. */
   readonly maxResponseBytes: number;
   readonly followRedirects?: boolean | undefined;
+  /** Is called whenever a part of a response's body has arrived. `totalBytes` is 0 if the server does not state the size. */
+  readonly onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
   /** Chooses the connections for the target of a redirect, or throws to forbid that target. */
   readonly poolForRedirect?: (target: URL) => ConnectionPool;
 }
@@ -58,6 +60,6 @@ export interface StreamOptions extends Pick<OutgoingRequest, 'silenceTimeoutMs'>
  */
 export interface OpenResponse extends ResponseHead {
   stream(options?: StreamOptions): AsyncGenerator<Buffer, void>;
-  read(maxBytes: number): Promise<Buffer>;
+  read(maxBytes: number, onProgress?: BufferedRequest['onProgress']): Promise<Buffer>;
   close(): void;
 }

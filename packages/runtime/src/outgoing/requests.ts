@@ -36,7 +36,7 @@ export async function openRequest(url: URL, request: OutgoingRequest): Promise<O
 export async function sendRequest(firstUrl: URL, first: BufferedRequest): Promise<BufferedResponse> {
   for (let url = firstUrl, request = first, redirects = 0; ; redirects++) {
     const response = await openRequest(url, request);
-    const body = await response.read(request.maxResponseBytes);
+    const body = await response.read(request.maxResponseBytes, request.onProgress);
     const location = REDIRECTS.has(response.status) ? response.headers.location : undefined;
     if (request.followRedirects !== true || location === undefined) return { ...response, body };
     if (redirects === MAX_REDIRECTS)

@@ -32,3 +32,15 @@ export async function* decodedBody(
   decompressor.write(first.value);
   yield* limited(pipeline(received, decompressor, () => undefined));
 }
+
+/** Passes the chunks on, and reports how many bytes have arrived so far. */
+export async function* reportingProgress<Chunk extends Uint8Array>(
+  chunks: AsyncIterable<Chunk>,
+  report: (doneBytes: number) => void,
+): AsyncGenerator<Chunk, void> {
+  let doneBytes = 0;
+  for await (const chunk of chunks) {
+    report((doneBytes += chunk.length));
+    yield chunk;
+  }
+}

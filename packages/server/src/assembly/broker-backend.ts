@@ -25,7 +25,7 @@ import { documentsDirectory } from '../documents/file-storage.js';
 import { ServerDocuments } from '../documents/server-documents.js';
 import { startErasure } from '../erasure/broker-erasure.js';
 import type { ErasureSchedule } from '../erasure/erasure-schedule.js';
-import { isBuiltInModule } from '../exporters/built-in-exporters.js';
+import { builtInExporter, isBuiltInModule } from '../exporters/built-in-exporters.js';
 import { recordsExporter } from '../exporters/records-exporter.js';
 import { ServerRefusedRecords } from '../exporters/server-refused-records.js';
 import { registerBackupMetrics } from '../metrics/backup-metrics.js';
@@ -432,7 +432,11 @@ export class BrokerBackend implements ServedBackend {
   #exporters(): readonly ExporterSpec[] {
     const { exporters = [], recordsFile } = this.options;
     return this.#refusedRecords.register([
-      ...exporters.map((spec) => ({ ...spec, isCustom: !isBuiltInModule(spec.module) })),
+      ...exporters.map((spec) => ({
+        ...spec,
+        isCustom: !isBuiltInModule(spec.module),
+        isNamedByUser: spec.module !== builtInExporter('debug'),
+      })),
       ...(this.#notifications?.exporters ?? []),
       ...(recordsFile === undefined ? [] : [recordsExporter(recordsFile, this.options)]),
     ]);

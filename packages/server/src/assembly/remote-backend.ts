@@ -3,7 +3,7 @@ import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
 import type { ManagedBroker } from '@grevy/management';
 import type { ClusterTopology } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
-import { AggregatorRegistry, Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { backupsOfBrokers } from '../backup/backups-of-brokers.js';
 import { listBackups } from '../backup/list-backups.js';
 import { clusterReadModel } from '../cluster/cluster-read-model.js';
@@ -133,7 +133,7 @@ export class RemoteBackend implements ServedBackend {
   async #metrics(): Promise<string> {
     const own = await this.#registry.getMetricsAsJSON();
     const others = (await this.#gateway?.metrics()) ?? [];
-    return AggregatorRegistry.aggregate([own, ...others]).metrics();
+    return Registry.aggregate([own, ...others]).metrics();
   }
 }
 

@@ -3,7 +3,7 @@
  * the management endpoints and the REST API need.
  */
 import type { managementEndpoints } from '@grevy/management';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';

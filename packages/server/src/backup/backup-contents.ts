@@ -1,6 +1,6 @@
 /** Reads the parts of a backup for a restore and for its verification. */
 import { join } from 'node:path';
-import type { BackupStore } from '@grevy/broker';
+import { type BackupStore, initialPositions, type PositionStore } from '@grevy/broker';
 import type { ObjectStorage } from '@grevy/rest';
 import { DATA_FILE } from '@grevy/store';
 import { fileChunks } from '@grevy/runtime/file-chunks';
@@ -56,6 +56,16 @@ export function sourceOf(meter: RestoreMeter, manifest: Manifest, directory: str
     checkpoint: () => meter.counted(fileChunks(join(directory, DATA_FILE), BACKUP_SLICE_BYTES)),
     records: () => readObject(meter, manifest, 'log'),
   };
+}
+
+/** Makes the restored partition remember its exporters. A restored copy runs none, so it would only list them as missing. */
+export async function restoreExporters(
+  { exporters = [], firstPosition }: Manifest,
+  positions: PositionStore,
+  isCopy = false,
+): Promise<void> {
+  const known = initialPositions(exporters, firstPosition);
+  if (!isCopy && known.size > 0) await positions.save(known);
 }
 
 /**

@@ -141,7 +141,11 @@ export class BrokerBackup {
       case 'hold':
         await this.#each(async (part) => {
           await part.partition.operate({ kind: 'hold-for-backup' });
-          part.manifest = { ...part.manifest, checkpointPosition: part.partition.status.confirmedPosition };
+          const { confirmedPosition: checkpointPosition, exporting } = part.partition.status;
+          const exporters = [...exporting.exporters, ...(exporting.missing ?? [])].map(
+            ({ id, storedPosition, isReleased = false }) => ({ id, storedPosition, isReleased }),
+          );
+          part.manifest = { ...part.manifest, checkpointPosition, exporters };
         });
         break;
       case 'release':

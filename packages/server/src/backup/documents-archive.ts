@@ -17,6 +17,7 @@ import {
   partsOfName,
   readEntry,
 } from '@grevy/rest';
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { BACKUP_DOCUMENTS_AT_ONCE, BACKUP_SLICE_BYTES, MAX_ARCHIVED_OBJECT_BYTES } from '../limits.js';
 
 export const DOCUMENTS_ARCHIVE = 'documents';
@@ -101,11 +102,7 @@ function isEntryOf(key: string, { documentId }: Partial<DocumentEntry>): boolean
 }
 
 function parseEntry(bytes: Buffer): Partial<DocumentEntry> {
-  try {
-    return JSON.parse(bytes.toString()) as Partial<DocumentEntry>;
-  } catch {
-    return {};
-  }
+  return tryParseJson(bytes.toString()) ?? {};
 }
 
 function damagedEntry(key: string): Error {

@@ -3,7 +3,7 @@
  * §13.3).
  */
 import type { BackupStore, BrokerLogger } from '@grevy/broker';
-import type { BackupInfo, BackupState, PartitionBackupInfo } from '@grevy/management';
+import type { BackupInfo, BackupState, MissingExporter, PartitionBackupInfo } from '@grevy/management';
 import type { Routing } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { READ_MODEL_FILE, type MissingHistory } from '@grevy/read-model';
@@ -32,6 +32,8 @@ export interface Manifest extends PartitionBackupInfo {
    * field.
    */
   readonly missingHistory?: readonly MissingHistory[];
+  /** The positions of the exporters, including those that were missing from the settings. Releases before 2.0 store none. */
+  readonly exporters?: readonly MissingExporter[];
   /** Whether this partition's backup has the documents of the built-in store. That can be true only for the first partition. */
   readonly hasDocuments?: true;
   /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */

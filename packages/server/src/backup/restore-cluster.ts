@@ -15,7 +15,7 @@ import { lockBrokerDirectory, withAllBrokers } from '../cluster/with-all-brokers
 import type { ConfiguredCluster } from '../configuration/cluster-options.js';
 import { RESTORE_CONFIRMATION_TIMEOUT_MS } from '../limits.js';
 import { spaceCheck } from '../read-model/start-read-model.js';
-import { copyDocuments, sourceOf } from './backup-contents.js';
+import { copyDocuments, restoreExporters, sourceOf } from './backup-contents.js';
 import { appendSkip, importIntoStreams } from './import-partition.js';
 import type { Manifest } from './manifest.js';
 import { planSkip } from './plan-skip.js';
@@ -148,7 +148,10 @@ async function restoreStreams(
     createdAt,
     skip: await planSkip(end, options),
   };
-  await (await cluster.metadata(partitionId)).write(NOTE, Buffer.from(JSON.stringify(note)));
+  const metadata = await cluster.metadata(partitionId);
+  await metadata.write(NOTE, Buffer.from(JSON.stringify(note)));
+  const { sharedPositions } = await import('@grevy/cluster');
+  await restoreExporters(manifest, sharedPositions(metadata, partitionId), options.isCopy);
   const log = await cluster.log(partitionId);
   try {
     await importIntoStreams(cluster, log, sourceOf(meter, manifest, scratchOf(options, manifest)));

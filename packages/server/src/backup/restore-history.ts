@@ -19,7 +19,6 @@ import {
   type MergeResult,
   type MissingHistory,
   type StartedReadModel,
-  closedFilesReleased,
 } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { CheckpointStore } from '@grevy/store';
@@ -215,7 +214,6 @@ async function mergeBackup(
       cause: error,
     });
   } finally {
-    await closedFilesReleased();
     await rm(directory, { recursive: true, force: true });
   }
 }

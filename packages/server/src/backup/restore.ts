@@ -2,7 +2,13 @@
 import { existsSync } from 'node:fs';
 import { readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type BackupStore, ConfigurationFile, DataDirectory, DEFAULT_CLUSTER_ID } from '@grevy/broker';
+import {
+  type BackupStore,
+  ConfigurationFile,
+  DataDirectory,
+  DEFAULT_CLUSTER_ID,
+  positionStoreIn,
+} from '@grevy/broker';
 import { SegmentLog } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
 import { isCopy } from '@grevy/scaling';
@@ -10,7 +16,7 @@ import { sharesLogs } from '../configuration/cluster-options.js';
 import { documentsDirectory, FileStorage } from '../documents/file-storage.js';
 import { readModelDirectory, spaceCheck } from '../read-model/start-read-model.js';
 import { secretFileOf } from '../session-secret/secret-file.js';
-import { copyDocuments, sourceOf, wholeBackup } from './backup-contents.js';
+import { copyDocuments, restoreExporters, sourceOf, wholeBackup } from './backup-contents.js';
 import { appendSkip, importRecords } from './import-partition.js';
 import { openBackupStore } from './open-backup-store.js';
 import type { Manifest } from './manifest.js';
@@ -175,6 +181,7 @@ async function restoreBroker(
     } finally {
       await log.close();
     }
+    await restoreExporters(manifest, positionStoreIn(directories.root), options.isCopy);
     await copyDocuments(meter, manifest, new FileStorage(documentsDirectory(dataDirectory)), report);
   }
 }

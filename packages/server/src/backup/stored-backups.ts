@@ -1,6 +1,5 @@
 /** The backups in a store, as the schedule, the retention and the metrics need them. */
 import type { BackupState } from '@grevy/management';
-import { groupBy } from '@grevy/protocol/group-by';
 import { backupInfos, type Manifest } from './manifest.js';
 
 export interface StoredBackup {
@@ -22,7 +21,7 @@ export function storedBackups(
   all: readonly Manifest[],
   isBrokerUp: (brokerId: number) => boolean,
 ): readonly StoredBackup[] {
-  const byId = groupBy(all, ({ backupId }) => backupId);
+  const byId = Map.groupBy(all, ({ backupId }) => backupId);
   return [...byId.values()]
     .flatMap((manifests) =>
       backupInfos(manifests).map(({ backupId, state }) => ({

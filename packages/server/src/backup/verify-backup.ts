@@ -3,13 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { SegmentLog } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
-import {
-  type MissingHistory,
-  openDatabase,
-  READ_MODEL_FILE,
-  verifyReadModel,
-  closedFilesReleased,
-} from '@grevy/read-model';
+import { type MissingHistory, openDatabase, READ_MODEL_FILE, verifyReadModel } from '@grevy/read-model';
 import { createTemporaryDirectory } from '@grevy/runtime/temporary-directory';
 import { isOnSameDisk } from './backup-space.js';
 import { spaceCheck } from '../read-model/start-read-model.js';
@@ -70,7 +64,7 @@ export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBack
   };
   for (const manifest of manifests) {
     const { path, remove } = await createTemporaryDirectory({ prefix: 'grevy-verify-' });
-    await restoreForTrial(meter, manifest, path, reservedBytes).finally(closedFilesReleased).finally(remove);
+    await restoreForTrial(meter, manifest, path, reservedBytes).finally(remove);
     await copyDocuments(meter, manifest, { create }, (text) => damage.push(text));
   }
   if (damage.length > 0) throw new Error(damage.join('\n'));

@@ -1,14 +1,11 @@
 /** The requests other than commands that gateways send to the brokers of a cluster. They are sent as JSON. */
-import type { Backups, ExportingOperation } from '@grevy/management';
+import type { Backups, ExporterConsent, ExportingOperation } from '@grevy/management';
 import type { Key } from '@grevy/protocol';
 import type { BrokerReadModelRequest, QueryLimitError } from '@grevy/read-model';
 import type { ConnectorReport } from '@grevy/rest';
 import type { StorageRequest } from '../documents/storage-requests.js';
 import type { RefusedRecordsStep } from '../exporters/refused-records-steps.js';
 import type { ScalingRequest } from '../scaling/scaling-request.js';
-
-/** The response of a broker of any release whose read model is switched off. */
-export const NO_READ_MODEL = 'keeps no read model (setting grevy.readModel.enabled)';
 
 /** The response of a broker of any release to a kind of request that it does not know. */
 export const UNSUPPORTED_REQUEST = 'runs a version that does not support the request';
@@ -61,6 +58,8 @@ export type BrokerRequest =
    * `copy/release-copy.ts`.
    */
   | { readonly kind: 'release-copy' }
+  /** Requests the IDs of the broker's exporters, by their state. */
+  | { readonly kind: 'exporters' }
   /** Requests the state of the partitions that the broker leads. */
   | { readonly kind: 'partitions'; readonly isFresh?: boolean }
   /** Requests the state of the broker and of all its replicas: see `broker-report.ts`. */
@@ -69,7 +68,7 @@ export type BrokerRequest =
   | { readonly kind: 'connector-report'; readonly report: ConnectorReport }
   | { readonly kind: 'connector-reports' }
   /** Applies an exporting operation to all replicas of the broker. */
-  | { readonly kind: 'exporting'; readonly operation: ExportingOperation }
+  | { readonly kind: 'exporting'; readonly operation: ExportingOperation | ExporterConsent }
   /** Makes the broker carry out one step of listing, retrying or discarding refused records: see `broker-refused-records.ts`. */
   | { readonly kind: 'refused-records'; readonly step: RefusedRecordsStep }
   /** A request to the coordinator of cluster changes. */

@@ -18,7 +18,7 @@ import {
   type ShardSource,
   toBrokerRequest,
 } from '@grevy/read-model';
-import { NO_READ_MODEL } from './broker-request.js';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { callBroker } from './call-broker.js';
 
 type Request = ReadModelRequest | PositionRequest;
@@ -84,7 +84,8 @@ class PartReadModel extends RequestingReadModel {
       }
     }
     if (failure !== undefined) throw failure;
-    if (reasons.length > 0 && reasons.every((each) => each.endsWith(NO_READ_MODEL))) throw noReadModel();
+    const kinds = reasons.map((each) => errorReasonOf(each)?.kind);
+    if (kinds.length > 0 && kinds.every((kind) => kind === 'BROKER_WITHOUT_READ_MODEL')) throw noReadModel();
     const reason = reasons.at(-1) ?? 'no broker with a replica of it is reachable';
     throw new ReadModelUnavailableError(
       `The history of partition ${this.partitionId} cannot be read: ${reason}`,

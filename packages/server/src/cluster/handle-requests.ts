@@ -1,15 +1,11 @@
 /** Handles the requests that the gateways of a cluster send to a broker. */
 import type { BrokerRequests } from '@grevy/cluster';
-import { banHere, type ManagedBroker } from '@grevy/management';
+import { banHere, exportersHere, type ManagedBroker } from '@grevy/management';
 import { messageOf } from '@grevy/protocol/message-of';
 import { executeRequest, QueryError, QueryLimitError, ReadModelUnavailableError } from '@grevy/read-model';
 import type { BrokerReport, ConnectorReportStore, ObjectStorage, PartitionState } from '@grevy/rest';
-import {
-  NO_READ_MODEL,
-  UNSUPPORTED_REQUEST,
-  type BrokerResponse,
-  type BrokerRequest,
-} from './broker-request.js';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
+import { UNSUPPORTED_REQUEST, type BrokerResponse, type BrokerRequest } from './broker-request.js';
 import { answerOfBackups } from '../backup/backups-of-brokers.js';
 import type { ServerBackups } from '../backup/backups-of-server.js';
 import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
@@ -57,7 +53,7 @@ async function answerTo(
           return { kind: 'answer', answer: offer === undefined ? [] : [offer] };
         }
         if (readModel === undefined) {
-          return { kind: 'unavailable', message: NO_READ_MODEL };
+          return { kind: 'unavailable', message: errorMessageOf('BROKER_WITHOUT_READ_MODEL') };
         }
         const own = await readModel.ownReadModel(partitionId);
         return { kind: 'answer', answer: await executeRequest(own, request.request, signal) };
@@ -97,6 +93,8 @@ async function answerTo(
       }
       case 'exporting':
         return { kind: 'answer', answer: await broker.managed.operateAll(request.operation) };
+      case 'exporters':
+        return { kind: 'answer', answer: exportersHere(broker.managed) };
       case 'refused-records':
         return { kind: 'answer', answer: await broker.refusedRecords.carryOut(request.step) };
       case 'scaling':

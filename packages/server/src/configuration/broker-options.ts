@@ -23,7 +23,7 @@ export interface ConfiguredBroker {
 }
 
 export function brokerOptions(configuration: Configuration): ConfiguredBroker {
-  const { broker, partitions, flowControl } = sectionsOf(configuration);
+  const { broker, partitions, flowControl, exporters } = sectionsOf(configuration);
   const refusesLoops = configuration.value(
     SETTINGS['zeebe.broker.experimental.features.enableStraightThroughProcessingLoopDetector'],
   );
@@ -37,6 +37,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
     diskWatermarks: diskWatermarks(configuration),
     partitions: {
       ...partitions,
+      exporting: { ...partitions.exporting, maxLagOfMissing: exporters.lag.maxRecords },
       engine: {
         ...partitions.engine,
         allowsStraightThroughLoops: !refusesLoops,

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
 import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText, encodingOf } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { existingNatsOptions } from './existing-nats-options.js';
 import { clusterHost } from './listen-hosts.js';
 
@@ -161,7 +161,7 @@ function caPath(configuration: Configuration): string | undefined {
 function refuseWideOrMarked(setting: string, path: string): void {
   if (!existsSync(path)) return;
   const bytes = readFileSync(path);
-  if (encodingOf(bytes) === 'utf-8' && !bytes.toString().startsWith('\uFEFF-----')) return;
+  if (!bytes.includes(0) && !bytes.toString().startsWith('\uFEFF-----')) return;
   throw new ConfigurationError([
     `${setting}: '${path}' is in UTF-16 or has a byte order mark, which nats-server cannot read. Save it as UTF-8 without a byte order mark.`,
   ]);

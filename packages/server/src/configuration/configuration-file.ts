@@ -1,10 +1,13 @@
 /**
- * Finds the server's configuration file. It also knows the directories in which Camunda users usually keep such files, although
+ * Finds the server's configuration files. It also knows the directories in which Camunda users usually keep such files, although
  * Grevy does not read them there.
  */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { ConfigurationSources, Environment } from '@grevy/configuration';
+
+/** The values of `--config`, or undefined without that flag. */
+type FileFlags = readonly string[] | undefined;
 
 /** The default file, relative to the working directory. It is read if it exists and no other file is named. */
 const USUAL_FILE = 'config/application.yaml';
@@ -20,12 +23,10 @@ const CONTAINER_VARIABLES = ['container', 'GREVY_CAMUNDAHOME', 'KUBERNETES_SERVI
 /** The files that Docker and Podman create in a container. */
 const CONTAINER_FILES = ['/.dockerenv', '/run/.containerenv'];
 
-/**
- * Returns the configuration file from the flag, or else from GREVY_CONFIG, or else the default file. Returns undefined if there
- * is none.
- */
-export function configurationFile(flag: string | undefined, environment: Environment): string | undefined {
-  return namedFile(flag, environment) ?? (existsSync(USUAL_FILE) ? USUAL_FILE : undefined);
+/** Returns the configuration files from the flags, or else the one from GREVY_CONFIG, or else the default file if it exists. */
+export function configurationFiles(flags: FileFlags, environment: Environment): readonly string[] {
+  const named = namedFiles(flags, environment);
+  return named.length === 0 && existsSync(USUAL_FILE) ? [USUAL_FILE] : named;
 }
 
 /** The sources of the settings, and whether the server runs in a container, which affects some defaults. */
@@ -34,12 +35,12 @@ export interface ServerSources extends ConfigurationSources {
 }
 
 /** Collects the sources of the settings. If the user names a file, the files in the usual directories are deliberately unused. */
-export function configurationSources(flag: string | undefined, environment: Environment): ServerSources {
+export function configurationSources(flags: FileFlags, environment: Environment): ServerSources {
   const home = environment['GREVY_CAMUNDAHOME'];
   const ofImage = home === undefined ? [] : [join(zeebeHomeBeside(home), 'config')];
   return {
-    file: configurationFile(flag, environment),
-    directories: namedFile(flag, environment) === undefined ? [...USUAL_DIRECTORIES, ...ofImage] : [],
+    file: configurationFiles(flags, environment),
+    directories: namedFiles(flags, environment).length === 0 ? [...USUAL_DIRECTORIES, ...ofImage] : [],
     environment,
     isContainer: CONTAINER_VARIABLES.some((name) => name in environment) || CONTAINER_FILES.some(existsSync),
   };
@@ -50,7 +51,6 @@ export function zeebeHomeBeside(camundaHome: string): string {
   return join(dirname(camundaHome), 'zeebe');
 }
 
-function namedFile(flag: string | undefined, environment: Environment): string | undefined {
-  const named = flag ?? environment['GREVY_CONFIG'];
-  return named === '' ? undefined : named;
+function namedFiles(flags: FileFlags, environment: Environment): readonly string[] {
+  return (flags ?? [environment['GREVY_CONFIG'] ?? '']).filter((file) => file !== '');
 }

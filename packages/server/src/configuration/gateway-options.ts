@@ -1,4 +1,5 @@
 /** Derives the gateway's options. Most settings pass unchanged from the table of settings, and the others are computed here. */
+import { availableParallelism } from 'node:os';
 import { statSync } from 'node:fs';
 import {
   authenticationModeOf,
@@ -17,7 +18,6 @@ import {
   type TlsKeys,
   type TlsSettings,
 } from '@grevy/gateway';
-import { usableCores } from '@grevy/runtime';
 import { REPORTED_VERSIONS } from '../compatible-version.js';
 import { gatewayProcesses } from './gateway-processes.js';
 import { identityDataSettings } from './identity-options.js';
@@ -45,7 +45,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
   const maskedVariables = maskedVariablesOf(configuration);
   checkSecretDirectory(gateway.secrets.directory);
   return {
-    processes: gatewayProcesses(configuration, usableCores()),
+    processes: gatewayProcesses(configuration, availableParallelism()),
     settings: {
       ...DEFAULT_SETTINGS,
       ...gateway,

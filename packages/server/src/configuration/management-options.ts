@@ -7,7 +7,7 @@ import {
   SETTINGS,
   type Configuration,
 } from '@grevy/configuration';
-import { CLUSTER_CHANGES_IDS } from '@grevy/management';
+import { CLUSTER_CHANGES_IDS, LOCAL_CONSENT_ID } from '@grevy/management';
 import { MIN_MANAGEMENT_TOKEN_LENGTH } from '../limits.js';
 
 /**
@@ -15,6 +15,13 @@ import { MIN_MANAGEMENT_TOKEN_LENGTH } from '../limits.js';
  * named in its rejection message.
  */
 const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);
+
+/** Some operations have an ID of their own only because their default differs. They use the settings of these endpoints. */
+const SETTINGS_ID: Readonly<Record<string, string>> = {
+  [CLUSTER_CHANGES_IDS.local]: 'cluster',
+  [CLUSTER_CHANGES_IDS.remote]: 'cluster',
+  [LOCAL_CONSENT_ID]: 'exporting',
+};
 
 /** Returns a function that says whether the endpoint with a given ID is enabled. */
 export function isEndpointEnabled(configuration: Configuration): (id: string) => boolean {
@@ -31,17 +38,16 @@ export function isEndpointEnabled(configuration: Configuration): (id: string) =>
   const names = (ids: readonly string[], id: string): boolean =>
     ids.includes('*') || ids.includes(relaxed(id));
   return (asked) => {
-    // The operations that change the cluster use the settings of the endpoint `cluster`. They have their own endpoint IDs only
-    // because they are disabled by default, whereas `cluster` is enabled.
-    const id = Object.values<string>(CLUSTER_CHANGES_IDS).includes(asked) ? 'cluster' : asked;
+    const id = SETTINGS_ID[asked] ?? asked;
     const isExposed = (included.length === 0 || names(included, id)) && !names(excluded, id);
     // `health` is always exposed, because probes need it and it reveals nothing about processes.
     if (!isExposed && id !== 'health') return false;
     const given = single.get(`${id}.enabled`);
     if (given !== undefined) return given.toString().toLowerCase() === 'true';
-    // If the API needs no credentials, callers on this machine may change the cluster, because they could delete everything
-    // through the API anyway.
-    if (asked === CLUSTER_CHANGES_IDS.local && !requiresCredentials(configuration)) return true;
+    // If the API needs no credentials, callers on this machine may change the cluster and give up an exporter's records, because
+    // they could delete everything through the API anyway.
+    const isLocal = asked === CLUSTER_CHANGES_IDS.local || asked === LOCAL_CONSENT_ID;
+    if (isLocal && !requiresCredentials(configuration)) return true;
     // Enabling the controlled clock also enables its management endpoint, so that users need not enable both.
     return all || ALWAYS.has(asked) || (id === 'clock' && isClockControlled);
   };

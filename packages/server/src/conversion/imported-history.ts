@@ -2,11 +2,12 @@
  * When a single broker is converted to a cluster, this splits its read model by partition and sends each part to that partition's
  * replicas. The parts travel through NATS streams, because the original broker may hold no replica of a partition.
  */
-import { type ReportProgress, Transfers } from '@grevy/broker';
+import { Transfers } from '@grevy/broker';
 import { untilAnswered, type Cluster } from '@grevy/cluster';
 import { createDirectory, LOG_START } from '@grevy/log';
 import { copyPartition, READ_MODEL_FILE } from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { reportingProgress } from '@grevy/runtime/outgoing/response-body';
 import { partitionsToOpen } from '@grevy/scaling';
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
@@ -40,7 +41,12 @@ export async function storeImportedHistory(
       await requireSpace(totalBytes, `the history of partition ${partitionId} in its stream`);
     const store = await cluster.importedHistory(partitionId);
     await new Transfers(SYSTEM_RUNTIME, logger).track({ partitionId, kind: 'HISTORY' }, (report) =>
-      store.write(LOG_START, reported(fileChunks(copy, IMPORTED_HISTORY_READ_BYTES), totalBytes, report)),
+      store.write(
+        LOG_START,
+        reportingProgress(fileChunks(copy, IMPORTED_HISTORY_READ_BYTES), (doneBytes) =>
+          report(doneBytes, totalBytes),
+        ),
+      ),
     );
   } finally {
     await removeScratch();
@@ -66,7 +72,7 @@ export async function fetchImportedHistory(
     await spaceCheck(dataDirectory)(history.byteLength, `the history of partition ${partitionId}`);
     await new Transfers(SYSTEM_RUNTIME, logger).track({ partitionId, kind: 'HISTORY' }, (report) =>
       writeReadModel(
-        reported(history.read(), history.byteLength, report),
+        reportingProgress(history.read(), (doneBytes) => report(doneBytes, history.byteLength)),
         readModelDirectory(dataDirectory, partitionId),
       ),
     );
@@ -75,18 +81,6 @@ export async function fetchImportedHistory(
     .filter((partitionId) => !existsSync(fileOf(dataDirectory, partitionId)))
     .map((id) => untilAnswered(`the history of partition ${id}`, () => fetch(id), waiting));
   await Promise.all(fetching);
-}
-
-async function* reported(
-  bytes: AsyncIterable<Uint8Array>,
-  totalBytes: number,
-  report: ReportProgress,
-): AsyncGenerator<Uint8Array> {
-  let doneBytes = 0;
-  for await (const piece of bytes) {
-    report((doneBytes += piece.length), totalBytes);
-    yield piece;
-  }
 }
 
 function fileOf(dataDirectory: string, partitionId?: number): string {

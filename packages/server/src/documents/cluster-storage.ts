@@ -3,6 +3,7 @@ import type { BrokerRequests } from '@grevy/cluster';
 import type { Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest';
+import { sleep } from '@grevy/runtime';
 import { callBroker } from '../cluster/call-broker.js';
 import { DOCUMENT_FAILOVER_TIMEOUT_MS, DOCUMENT_RETRY_DELAY_MS, DOCUMENT_SPACE_CHECK } from '../limits.js';
 import { fromBase64, type StorageRequest, type StorageResponse, toBase64 } from './storage-requests.js';
@@ -45,9 +46,7 @@ export class ClusterStorage implements ObjectStorage {
     const atMs = this.runtime.monotonicMs();
     if (this.#spaceCheck === undefined || atMs - this.#spaceCheck.atMs >= DOCUMENT_SPACE_CHECK.periodMs) {
       const responses = Promise.all(this.#holders().map((nodeId) => this.#askForSpace(nodeId)));
-      const timeout = new Promise<void>((resolve) =>
-        this.runtime.after(DOCUMENT_SPACE_CHECK.timeoutMs, resolve),
-      );
+      const timeout = sleep(this.runtime, DOCUMENT_SPACE_CHECK.timeoutMs);
       this.#spaceCheck = { atMs, done: Promise.race([responses, timeout]) };
     }
     await this.#spaceCheck.done;
@@ -89,7 +88,7 @@ export class ClusterStorage implements ObjectStorage {
         }
       }
       if (full !== undefined) throw new StorageError('full', full);
-      await new Promise<void>((resolve) => runtime.after(DOCUMENT_RETRY_DELAY_MS, resolve));
+      await sleep(runtime, DOCUMENT_RETRY_DELAY_MS);
     }
     throw new StorageError('unavailable', `The document store is unavailable. ${reason}`);
   }

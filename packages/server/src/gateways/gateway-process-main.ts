@@ -9,7 +9,7 @@ import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { collectDefaultMetrics, Registry } from 'prom-client';
+import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { WORKERS_PERIOD_MS } from '../limits.js';
 import { GatewayMetrics, registerGatewayLoad } from '../metrics/gateway-metrics.js';
 import {

@@ -2,10 +2,11 @@
  * Limits the rate of all warnings and errors of a server in one place, whichever component or thread writes them (ADR 127). A
  * component can therefore log a failure for each job, record, request or retry without flooding the log.
  */
-import { type BrokerLogger, REFUSED_RECORD_PREFIX } from '@grevy/broker/broker-logger';
+import type { BrokerLogger } from '@grevy/broker/broker-logger';
 import type { Logger } from '@grevy/gateway';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { SimilarLines } from '@grevy/runtime/log-rate';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 
 type FullLogger = Logger & BrokerLogger;
 
@@ -36,7 +37,7 @@ export function rateLimited(logger: Logger, lines: SimilarLines): FullLogger {
   const limit = (level: 'warn' | 'error') => (fields: object, message: string) => {
     // A partition without a directory for refused records writes them to the server's log. Such a line is never suppressed,
     // because it is the only copy of the record.
-    if (message.includes(REFUSED_RECORD_PREFIX)) return logger[level](fields, message);
+    if (errorReasonOf(message)?.kind === 'REFUSED_RECORD') return logger[level](fields, message);
     const telling = TELLING_FIELDS.map((name) => textOf(Reflect.get(fields, name)));
     lines.offer([level, message, ...telling].join(' '), (note) => logger[level](fields, message + note));
   };

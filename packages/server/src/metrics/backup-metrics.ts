@@ -1,5 +1,5 @@
 /** The metrics of backups. The broker that leads partition 1 reports them for the whole cluster. */
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import type { BackupScheduler, BackupStatus } from '../backup/backup-scheduler.js';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';
 

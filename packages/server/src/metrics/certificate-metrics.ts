@@ -1,6 +1,5 @@
 /** The metrics for the certificates of the ports that use TLS. */
-import { groupBy } from '@grevy/protocol/group-by';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import type { ServedCertificate, ServedCertificates } from '../served-certificates.js';
 import { registerScrapedMetrics, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 
@@ -23,7 +22,7 @@ function earliest(
   certificates: readonly ServedCertificate[],
   time: 'expiresMs' | 'overdueMs',
 ): readonly Sample[] {
-  return [...groupBy(certificates, ({ port }) => port)].map(([port, chain]) => [
+  return [...Map.groupBy(certificates, ({ port }) => port)].map(([port, chain]) => [
     { port },
     Math.min(...chain.map((certificate) => certificate[time])) / 1_000,
   ]);

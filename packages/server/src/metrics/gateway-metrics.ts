@@ -9,7 +9,8 @@ import {
 } from '@grevy/gateway';
 import { TalliedCounter, TalliedHistogram, type Tally } from '@grevy/management';
 import type { Bus } from '@grevy/protocol';
-import { Gauge, Histogram, type Registry } from 'prom-client';
+import { Histogram, type Registry } from '@prometheus-io/client';
+import { registerScrapedMetrics, type Sample } from './scraped-metrics.js';
 
 const CALL_BUCKETS = [0.001, 0.005, 0.01, 0.05, 0.075, 0.1, 0.25, 0.5, 1, 2, 5, 10];
 const COMMAND_BUCKETS = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10];
@@ -37,22 +38,21 @@ export class GatewayMetrics implements GatewayObserver {
   readonly #failed: TalliedCounter;
   readonly #refusals: TalliedCounter;
   readonly #pushes: TalliedCounter;
-  readonly #streamClients: Histogram;
+  readonly #streamClients: Histogram<string>;
   readonly #commandLatency: TalliedHistogram;
 
   constructor(registry: Registry) {
     const registers = [registry];
-    const calls = (name: string, help: string) =>
-      new TalliedCounter({ name, help, labelNames: CALL_LABELS, registers });
-    this.#started = calls('grpc_server_started_total', 'Number of calls that have started');
-    this.#received = calls('grpc_server_msg_received_total', 'Number of messages received from clients');
-    this.#sent = calls('grpc_server_msg_sent_total', 'Number of messages sent to clients');
-    this.#handled = new TalliedCounter({
-      name: 'grpc_server_handled_total',
-      help: 'Number of calls that have ended, by status',
-      labelNames: [...CALL_LABELS, 'code', 'grpc_code'],
-      registers,
-    });
+    const counter = (name: string, help: string, labelNames: readonly string[] = CALL_LABELS) =>
+      new TalliedCounter({ name, help, labelNames, registers });
+    this.#started = counter('grpc_server_started_total', 'Number of calls that have started');
+    this.#received = counter('grpc_server_msg_received_total', 'Number of messages received from clients');
+    this.#sent = counter('grpc_server_msg_sent_total', 'Number of messages sent to clients');
+    this.#handled = counter('grpc_server_handled_total', 'Number of calls that have ended, by status', [
+      ...CALL_LABELS,
+      'code',
+      'grpc_code',
+    ]);
     this.#latency = new TalliedHistogram({
       name: 'grpc_server_handled_latency_seconds',
       help: 'Seconds that calls take',
@@ -60,31 +60,27 @@ export class GatewayMetrics implements GatewayObserver {
       buckets: CALL_BUCKETS,
       registers,
     });
-    this.#commands = new TalliedCounter({
-      name: 'zeebe_gateway_total_requests_total',
-      help: 'Number of commands sent to partitions, excluding those rejected by back-pressure',
-      labelNames: ['partition', 'requestType'],
-      registers,
-    });
-    this.#failed = new TalliedCounter({
-      name: 'zeebe_gateway_failed_requests_total',
-      help: 'Number of commands that were not accepted, by the reason',
-      labelNames: ['partition', 'requestType', 'error'],
-      registers,
-    });
-    this.#refusals = new TalliedCounter({
-      name: 'grevy_denied_changes_total',
-      help: 'Number of changes denied for lack of a permission, a role or a tenant, by whether each got an audit entry',
-      labelNames: ['audit'],
-      registers,
-    });
+    this.#commands = counter(
+      'zeebe_gateway_total_requests_total',
+      'Number of commands sent to partitions, excluding those rejected by back-pressure',
+      ['partition', 'requestType'],
+    );
+    this.#failed = counter(
+      'zeebe_gateway_failed_requests_total',
+      'Number of commands that were not accepted, by the reason',
+      ['partition', 'requestType', 'error'],
+    );
+    this.#refusals = counter(
+      'grevy_denied_changes_total',
+      'Number of changes denied for lack of a permission, a role or a tenant, by whether each got an audit entry',
+      ['audit'],
+    );
     for (const audit of ['recorded', 'omitted']) this.#refusals.inc([audit], 0);
-    this.#pushes = new TalliedCounter({
-      name: 'zeebe_gateway_job_stream_push_total',
-      help: 'Number of jobs pushed to the gateway, by whether a client took them',
-      labelNames: ['status'],
-      registers,
-    });
+    this.#pushes = counter(
+      'zeebe_gateway_job_stream_push_total',
+      'Number of jobs pushed to the gateway, by whether a client took them',
+      ['status'],
+    );
     for (const status of ['success', 'failure']) this.#pushes.inc([status], 0);
     this.#streamClients = new Histogram({
       name: 'zeebe_gateway_job_stream_aggregated_stream_clients',
@@ -167,58 +163,45 @@ export class GatewayMetrics implements GatewayObserver {
 
 /** Registers the gauges of waiting polls and job streams, which are read at each scrape. */
 export function registerGatewayLoad(registry: Registry, load: GatewayLoad): void {
-  const registers = [registry];
-  new Gauge({
-    name: 'zeebe_long_polling_queued_current',
-    help: 'Requests that wait for jobs',
-    labelNames: ['type'],
-    registers,
-    collect() {
-      this.reset();
-      for (const [type, count] of load.waitingPollsByType()) this.set({ type }, count);
+  registerScrapedMetrics(registry, () => load, [
+    {
+      name: 'zeebe_long_polling_queued_current',
+      help: 'Requests that wait for jobs',
+      labelNames: ['type'],
+      read: () => Array.from(load.waitingPollsByType(), ([type, count]) => [{ type }, count]),
     },
-  });
-  const streams = (name: string, help: string, read: () => number): void => {
-    new Gauge({
-      name,
-      help,
-      registers,
-      collect() {
-        this.set(read());
-      },
-    });
-  };
-  streams('zeebe_gateway_job_stream_clients', 'Clients that stream jobs', () => load.openJobStreams);
-  streams(
-    'zeebe_gateway_job_stream_streams',
-    'Job streams; clients with identical requests share one',
-    () => load.sharedJobStreams,
-  );
+    {
+      name: 'zeebe_gateway_job_stream_clients',
+      help: 'Clients that stream jobs',
+      read: () => load.openJobStreams,
+    },
+    {
+      name: 'zeebe_gateway_job_stream_streams',
+      help: 'Job streams; clients with identical requests share one',
+      read: () => load.sharedJobStreams,
+    },
+  ]);
 }
 
 /** Registers the metrics of the known brokers and leaders. All gateways of a server know the same topology. */
 export function registerTopology(registry: Registry, bus: Bus): void {
-  const registers = [registry];
-  new Gauge({
-    name: 'zeebe_gateway_job_stream_servers',
-    help: 'Brokers that the gateway streams jobs from',
-    registers,
-    collect() {
-      this.set(bus.topology()?.brokers.length ?? 0);
+  registerScrapedMetrics(registry, () => bus.topology()?.brokers ?? [], [
+    {
+      name: 'zeebe_gateway_job_stream_servers',
+      help: 'Brokers that the gateway streams jobs from',
+      read: (brokers) => brokers.length,
     },
-  });
-  new Gauge({
-    name: 'zeebe_gateway_topology_partition_roles',
-    help: 'Role of each broker in each partition: 3 leads, 0 follows',
-    labelNames: ['partition', 'broker'],
-    registers,
-    collect() {
-      this.reset();
-      for (const { nodeId, partitions } of bus.topology()?.brokers ?? []) {
-        for (const { partitionId, leader } of partitions) {
-          this.set({ partition: String(partitionId), broker: String(nodeId) }, leader ? 3 : 0);
-        }
-      }
+    {
+      name: 'zeebe_gateway_topology_partition_roles',
+      help: 'Role of each broker in each partition: 3 leads, 0 follows',
+      labelNames: ['partition', 'broker'],
+      read: (brokers) =>
+        brokers.flatMap(({ nodeId, partitions }) =>
+          partitions.map(({ partitionId, leader }): Sample => [
+            { partition: String(partitionId), broker: String(nodeId) },
+            leader ? 3 : 0,
+          ]),
+        ),
     },
-  });
+  ]);
 }

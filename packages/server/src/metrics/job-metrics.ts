@@ -5,7 +5,7 @@
 import type { JobBacklog } from '@grevy/api';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { type JobsWithBacklog, jobTypesWithBacklog, type ReadModel } from '@grevy/read-model';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import { MAX_MEASURED_JOB_TYPES } from '../limits.js';
 import { registerScrapedMetrics, resultInTime, type Sample, type ScrapedMetric } from './scraped-metrics.js';
 

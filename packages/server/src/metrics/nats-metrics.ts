@@ -1,6 +1,6 @@
 /** The metrics of the `nats-server` beside a broker or a standalone gateway, or of the connection to an external NATS. */
 import type { NatsReport } from '@grevy/cluster/gateway';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import { registerScrapedMetrics, resultInTime, type ScrapedMetric } from './scraped-metrics.js';
 
 const METRICS: readonly ScrapedMetric<NatsReport>[] = [

@@ -1,6 +1,6 @@
 /** The list of problems as metrics. One broker reports the whole cluster, and each broker reports its own disk. */
 import { PROBLEM_KINDS } from '@grevy/protocol';
-import type { Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
 import { type CheckedKind, checkProblems, withoutDoubts } from '../problems/check-problems.js';
 import type { DiskProblems } from '../problems/disk/disk-problems.js';
 import type { ProblemSources } from '../problems/problem-check.js';

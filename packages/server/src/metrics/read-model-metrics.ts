@@ -1,7 +1,7 @@
 /** How far the read model is behind the log. */
 import type { Broker } from '@grevy/broker';
 import type { Progress } from '@grevy/read-model';
-import { Gauge } from 'prom-client';
+import { Gauge } from '@prometheus-io/client';
 
 /** Provides the progress of this broker's read models. */
 interface ShownHistory {

@@ -1,7 +1,6 @@
 /** Metrics whose values are worked out when they are scraped, so that they cost nothing in between. */
-import { Counter, Gauge, type Registry } from 'prom-client';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { isDoneInTime } from '../cluster/is-done-in-time.js';
+import { Counter, Gauge, type Registry } from '@prometheus-io/client';
+import { SYSTEM_RUNTIME, withTimeout } from '@grevy/runtime';
 import { MAX_SCRAPE_WAIT_MS } from '../limits.js';
 
 export type Sample = readonly [labels: Readonly<Record<string, string | number>>, value: number | boolean];
@@ -37,7 +36,9 @@ export function registerScrapedMetrics<Source>(
       for (const [labels, value] of samples) metric.inc(labels, Number(value));
     };
     const options = { name, help, labelNames, registers: [registry], collect };
-    const metric: Counter | Gauge = name.endsWith('_total') ? new Counter(options) : new Gauge(options);
+    const metric: Counter<string> | Gauge<string> = name.endsWith('_total')
+      ? new Counter(options)
+      : new Gauge(options);
   }
 }
 
@@ -45,6 +46,6 @@ export function registerScrapedMetrics<Source>(
  * Returns the result of the work, or undefined if it takes too long. A hanging component must not delay the metrics that would
  * reveal it.
  */
-export async function resultInTime<T>(work: Promise<T>): Promise<T | undefined> {
-  return (await isDoneInTime(work, SYSTEM_RUNTIME, MAX_SCRAPE_WAIT_MS)) ? work : undefined;
+export function resultInTime<T>(work: Promise<T>): Promise<T | undefined> {
+  return withTimeout(work, SYSTEM_RUNTIME, MAX_SCRAPE_WAIT_MS);
 }

@@ -1,7 +1,8 @@
 /** Measures how long each part of the server takes to start and to stop (spec 15 §12.2), and logs the slow ones. */
 import type { BrokerLogger } from '@grevy/broker';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
-import { Gauge, type Registry } from 'prom-client';
+import type { Registry } from '@prometheus-io/client';
+import { registerScrapedMetrics, type Sample } from './scraped-metrics.js';
 
 export type ServerStep = 'management' | 'broker' | 'read-model' | 'gateway' | 'rest';
 
@@ -20,19 +21,16 @@ export class StepTimes {
   constructor(private readonly logger: Pick<BrokerLogger, 'info'>) {}
 
   register(registry: Registry): void {
-    const gauge = (name: string, help: string, times: ReadonlyMap<string, number>): void => {
-      new Gauge({
-        name,
-        help,
-        labelNames: ['stepName'],
-        registers: [registry],
-        collect() {
-          for (const [stepName, durationMs] of times) this.set({ stepName }, durationMs);
-        },
-      });
-    };
-    gauge('zeebe_broker_start_step_latency', 'Milliseconds that a part took to start', this.#started);
-    gauge('zeebe_broker_close_step_latency', 'Milliseconds that a part took to stop', this.#closed);
+    const metric = (name: string, help: string, times: ReadonlyMap<string, number>) => ({
+      name,
+      help,
+      labelNames: ['stepName'],
+      read: () => Array.from(times, ([stepName, durationMs]): Sample => [{ stepName }, durationMs]),
+    });
+    registerScrapedMetrics(registry, () => this, [
+      metric('zeebe_broker_start_step_latency', 'Milliseconds that a part took to start', this.#started),
+      metric('zeebe_broker_close_step_latency', 'Milliseconds that a part took to stop', this.#closed),
+    ]);
   }
 
   starting<T>(step: ServerStep, work: () => Promise<T>): Promise<T> {

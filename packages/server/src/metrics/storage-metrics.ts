@@ -1,6 +1,6 @@
 /** The metrics for damage to the streams of a cluster. */
 import type { JoinedCluster, StoreReport } from '@grevy/cluster';
-import { Registry } from 'prom-client';
+import { Registry } from '@prometheus-io/client';
 import { registerScrapedMetrics, type ScrapedMetric } from './scraped-metrics.js';
 
 const METRICS: readonly ScrapedMetric<readonly StoreReport[]>[] = [

@@ -1,6 +1,12 @@
 /** The problems that only a broker itself can see. It sends them with its report. */
 import type { Broker } from '@grevy/broker';
-import type { PartitionStatus, ShedStartsStatus } from '@grevy/management';
+import {
+  exporterGapText,
+  exporterProblem,
+  missingExporterText,
+  type PartitionStatus,
+  type ShedStartsStatus,
+} from '@grevy/management';
 import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
@@ -89,6 +95,18 @@ export class BrokerProblems {
   }
 
   *#exporterProblems(): Iterable<ServerProblem> {
+    for (const { partitionId, status } of this.#led) {
+      for (const missing of status.exporting.missing ?? [])
+        yield { reason: 'EXPORTER_MISSING', subject: missing.id, message: missingExporterText(missing) };
+      for (const { id, gapAfter } of status.exporting.exporters) {
+        if (gapAfter !== undefined)
+          yield {
+            reason: 'EXPORTER_STUCK',
+            subject: id,
+            message: exporterGapText(id, gapAfter, partitionId),
+          };
+      }
+    }
     for (const { subject, place } of this.#exportersBehind()) {
       if (subject === HISTORY_EXPORTER || (this.#idleMinutes.get(place) ?? 0) <= EXPORTER_IDLE_MINUTES)
         continue;
@@ -115,6 +133,7 @@ export class BrokerProblems {
   #exportersBehind(): readonly { readonly subject: string; readonly place: string }[] {
     return this.#led.flatMap(({ partitionId, status: { exporting, confirmedPosition } }) =>
       exporting.exporters
+        .filter((exporter) => exporterProblem(exporter, exporting) === undefined)
         .filter(
           ({ acknowledgedPosition }) =>
             exporting.phase === 'EXPORTING' && Math.max(0, acknowledgedPosition) < confirmedPosition,

@@ -50,18 +50,16 @@ export async function checkProblems(
   kinds: readonly ProblemKind[],
   sender?: Access['sender'],
 ): Promise<readonly CheckedKind[]> {
-  const { readModel, bus, clock } = sources;
+  const { readModel, clock } = sources;
   const nowMs = clock.now();
   let lagging: Promise<string | undefined> | undefined;
   const results = new Map<string, Promise<unknown>>();
   const checks = new Map<ProblemKind, Promise<CheckedKind>>();
   const findingsOf = async (kind: ProblemKind) => (await checks.get(kind))?.findings ?? [];
   const checkKind = async (kind: ProblemKind): Promise<CheckedKind> => {
-    const { featureLevel = 0, toleratesLag = false, needsNoReadModel = false, find } = CHECKS[kind];
+    const { toleratesLag = false, needsNoReadModel = false, find } = CHECKS[kind];
     const lag = needsNoReadModel ? undefined : await (lagging ??= lagOf(sources).catch(messageOf));
     if (lag !== undefined && !toleratesLag) return { kind, findings: [], unchecked: lag };
-    if (featureLevel > (bus.topology()?.lowerFeatureLevel ?? Infinity))
-      return { kind, findings: [], unchecked: 'Not all brokers are known to have been upgraded.' };
     let unchecked = lag;
     const ask: CheckContext['ask'] = async (name, fields) => {
       const query = { ...fields, limit: MAX_PROBLEM_GROUPS } as Queries[typeof name]['query'];

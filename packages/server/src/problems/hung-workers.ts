@@ -2,7 +2,6 @@
  * Finds workers that keep activating jobs with a long timeout, but finish none. Other checks can miss them, because no jobs may
  * be waiting and none times out.
  */
-import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { CheckContext } from './problem-check.js';
 import { maxBy, sumOf } from './summed-groups.js';
@@ -24,7 +23,7 @@ export async function jobsOfHungWorkers(
 ): Promise<readonly JobQueue[]> {
   const held = all.filter(({ holder }) => holder !== null);
   const sinceOf = ({ longestHeldSinceMs }: JobQueue) => longestHeldSinceMs ?? nowMs;
-  const suspects = [...groupBy(held, (jobs) => JSON.stringify(workerOf(jobs))).values()]
+  const suspects = [...Map.groupBy(held, (jobs) => JSON.stringify(workerOf(jobs))).values()]
     .map((groups) => ({ groups, first: maxBy(groups, (jobs) => -sinceOf(jobs)) }))
     .filter(
       ({ groups, first }) =>
@@ -34,7 +33,7 @@ export async function jobsOfHungWorkers(
     );
   if (suspects.length === 0) return [];
   const workers = suspects.map(({ first }) => workerOf(first));
-  const finished = groupBy(await ask('last-finished-jobs', { workers }), ({ worker }) => worker);
+  const finished = Map.groupBy(await ask('last-finished-jobs', { workers }), ({ worker }) => worker);
   return suspects.flatMap(({ groups, first }, index) => {
     const own = finished.get(index);
     const { createdMs = 0, finishedMs = 0 } = own === undefined ? {} : maxBy(own, (job) => job.finishedMs);

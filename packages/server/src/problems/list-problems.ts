@@ -161,7 +161,13 @@ async function itemsOf(
         incidents.find((each) => each.incidentKey === incidentKey) ??
         jobs.find((each) => each.jobKey === jobKey);
       const errorMessage = row?.errorMessage ?? finding.errorMessage;
-      const problem = { kind, ...finding, errorMessage, processInstanceKey: row?.processInstanceKey };
+      const problem = {
+        kind,
+        ...finding,
+        errorMessage,
+        processInstanceKey: row?.processInstanceKey,
+        incidentKey: row && incidentKey,
+      };
       const whole = unmasked.find((each) => each.incidentKey === incidentKey)?.errorMessage;
       if (causeId === undefined || errorMessage === undefined || whole === undefined) return problem;
       const withCause = { ...problem, causeId, search: `${finding.search} cause:${causeId}` };

@@ -9,7 +9,7 @@ import type { WorkerSurvey } from '../cluster/worker-survey.js';
 export interface ProblemSources {
   readonly readModel: ReadModel;
   readonly bus: Pick<Bus, 'topology'>;
-  readonly state: Pick<ServerState, 'partitions' | 'brokers' | 'gatewayProblems' | 'connectors'>;
+  readonly state: Pick<ServerState, 'nodeId' | 'partitions' | 'brokers' | 'gatewayProblems' | 'connectors'>;
   readonly gateway: Pick<GatewayServices, 'people' | 'settings'>;
   readonly survey: Pick<WorkerSurvey, 'workers'>;
   /** The engine's clock, which may be controlled. */
@@ -70,10 +70,6 @@ export interface CheckContext extends Omit<ProblemSources, 'readModel' | 'clock'
 }
 
 export interface ProblemCheck {
-  /**
-   * The feature level that all brokers need for this check, because an older broker does not know the queries of a newer kind.
-   */
-  readonly featureLevel?: number;
   /**
    * Whether the check's findings are still valid if the read model lags. An incident that it finds has really happened. A job or
    * an instance that it finds, however, may have ended in the meantime.

@@ -4,7 +4,7 @@ import type { BrokerLogger } from '@grevy/broker';
 import { FULL_ACCESS, type Runtime } from '@grevy/protocol';
 import { pagesOf, type ReadModel, type Retention } from '@grevy/read-model';
 import type { ServerProblem } from '@grevy/rest';
-import { sleep } from '@grevy/runtime';
+import { withTimeout } from '@grevy/runtime';
 import { RETENTION_CHECK_WAIT_MS } from '../limits.js';
 
 interface RetentionProblemsOptions {
@@ -34,14 +34,8 @@ export class RetentionProblems {
    * delayed.
    */
   async list(): Promise<readonly ServerProblem[]> {
-    if (this.#mismatches?.length !== 0) {
-      const checked = new AbortController();
-      await Promise.race([
-        this.check(),
-        sleep(this.options.runtime, RETENTION_CHECK_WAIT_MS, checked.signal),
-      ]);
-      checked.abort();
-    }
+    if (this.#mismatches?.length !== 0)
+      await withTimeout(this.check(), this.options.runtime, RETENTION_CHECK_WAIT_MS);
     return [...this.options.warnings, ...(this.#mismatches ?? [])].map((message) => ({
       reason: 'RETENTION_UNCLEAR',
       subject: message.split(' ', 1).join(),

@@ -1,6 +1,5 @@
 /** Adds up the groups that the read model returns for each partition and version, so that each problem is one finding. */
 import { lineOf } from '@grevy/api/search';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { IncidentCause, JobGroup, ProblemGroup } from '@grevy/read-model';
 import type { Finding } from './problem-check.js';
 
@@ -32,7 +31,7 @@ export function summed<Group extends ProblemGroup>(
   all: readonly Group[],
   identityOf: (group: Group) => readonly unknown[],
 ): readonly Summed<Group>[] {
-  return [...groupBy(all, (group) => processOf(group) + JSON.stringify(identityOf(group)))].map(
+  return [...Map.groupBy(all, (group) => processOf(group) + JSON.stringify(identityOf(group)))].map(
     ([identity, groups]) => {
       const largest = maxBy(groups, ({ count }) => count);
       const { oldestMs } = maxBy(groups, (group) => -group.oldestMs);

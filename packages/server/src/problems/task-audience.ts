@@ -1,7 +1,12 @@
 /** Whether a user task is in the inbox of a known person, and if not, why and who may have been meant. */
 import { similarNames } from '@grevy/bpmn/similar-names';
-import { checksPermissions, type PeopleDirectory, type PersonType } from '@grevy/gateway';
-import type { Access } from '@grevy/protocol';
+import {
+  checksPermissions,
+  isConfinedToOwnTenants,
+  type PeopleDirectory,
+  type PersonType,
+} from '@grevy/gateway';
+import { type Access, isPermitted } from '@grevy/protocol';
 import { HIDDEN_TEXT } from '@grevy/read-model';
 import { type AddressedTask, TaskReaders } from '@grevy/rest';
 import type { ProblemSources } from './problem-check.js';
@@ -103,9 +108,11 @@ export class TaskAudience {
     const addressees = addresseesOf(task).filter(([, id]) => !id.includes(HIDDEN_TEXT));
     if (addressees.length === 0 || this.reaches(task)) return undefined;
     const isVisible = this.directory.visibilityFor(reader, []);
+    const mayLookUp = (type: PersonType, id: string) =>
+      !isConfinedToOwnTenants(reader) && isPermitted(reader.permissions, `${type}.READ`, id);
     const sentences = addressees.slice(0, EXPLAINED_ADDRESSEES).map(([type, id]) => {
       const meant = this.#nearMatches([type, id], task).find((each) => isVisible(type, each));
-      const fault = this.#faultOf([type, id], task);
+      const fault = this.#faultOf([type, id], task, isVisible(type, id) || mayLookUp(type, id));
       if (meant === undefined) return fault;
       const name = this.directory.nameOf(type, meant) ?? meant;
       return `${fault} Did you mean ‘${meant}’${name === meant ? '' : ` (${name})`}?`;
@@ -113,20 +120,27 @@ export class TaskAudience {
     return sentences.join(' ');
   }
 
-  /** Describes why one addressee does not get the task, without revealing who exists in other tenants. */
-  #faultOf([type, id]: Addressee, { tenantId }: AddressedTask): string {
+  /**
+   * Describes why one addressee does not get the task.
+   * @param mayKnow whether the reader may learn that the addressee exists in another tenant
+   */
+  #faultOf([type, id]: Addressee, { tenantId }: AddressedTask, mayKnow: boolean): string {
     const hasTenant = (username: string) => this.directory.hasTenant(['USER', username], tenantId);
-    const isKnown = (username: string) => this.#known.USER.has(username) && hasTenant(username);
     if (type === 'GROUP') {
-      return [...this.#readers.membersOf(id)].some(isKnown)
+      const members = [...this.#readers.membersOf(id)].filter((username) => this.#known.USER.has(username));
+      if (mayKnow && members.length > 0 && !members.some(hasTenant))
+        return `No member of the group ‘${id}’ belongs to the tenant ‘${tenantId}’.`;
+      return members.some(hasTenant)
         ? `No member of the group ‘${id}’ may read the task. The role ‘clerk’ allows it.`
         : `Nobody is known to be in the group ‘${id}’.`;
     }
     const name = this.directory.nameOf(type, id) ?? id;
     if (this.directory.hasLeft(id) && hasTenant(id)) return `The user ‘${name}’ has left.`;
-    return isKnown(id)
+    if (mayKnow && this.#known.USER.has(id) && !hasTenant(id))
+      return `The user ‘${name}’ does not belong to the tenant ‘${tenantId}’.`;
+    return this.#known.USER.has(id) && hasTenant(id)
       ? `The user ‘${name}’ may not read the task. The role ‘clerk’ allows it.`
-      : `No known user has the username ‘${id}’.`;
+      : `No known user${hasTenant(id) ? '' : ` of the tenant ‘${tenantId}’`} has the username ‘${id}’.`;
   }
 
   /** Returns the known users or groups with a similar name who would see the task. */

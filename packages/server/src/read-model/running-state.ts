@@ -16,7 +16,7 @@ const JOB_PHASES = {
  * @param position the position of the last record that the state has applied
  */
 export function runningState(state: EngineState, position: number): RunningState {
-  const { purgedId, purgedKey, commandPosition } = state.purges.status;
+  const { purgedId, purgedKey, commandPosition } = state.purges.value;
   const each = tableReader(state);
   const entitiesOf = <Stored extends { readonly value: unknown }>(table: Table<Stored>) =>
     each(table, (key, stored): { key: Key; value: Stored['value'] } => ({ key, value: stored.value }));

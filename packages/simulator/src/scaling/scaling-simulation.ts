@@ -2,7 +2,8 @@
  * Simulates one configuration change of a running cluster from a seed, during which the coordinator or a step's source or target
  * broker is killed. Everything is real code except NATS.
  * It checks that the change ends as planned, that every intermediate configuration is valid, that NATS voters and streams match
- * the configuration, that all confirmed work ends once, that every partition gets new instances, and that replicas converge.
+ * the configuration, that all confirmed work ends once, that a client without retries notices nothing (unretried-client.ts),
+ * that every partition gets new instances, and that replicas converge.
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { drive, VirtualRuntime } from '@grevy/runtime';
@@ -19,6 +20,7 @@ import { clusterResponse, type Coordinator, COORDINATING_PARTITION_ID } from '@g
 import { BatchOperationEvents } from '../batch-operation-events.js';
 import { ConfirmedEvents } from '../confirmed-events.js';
 import { DeliveredCommands } from '../delivered-commands.js';
+import { checkLogs, UnretriedClient } from '../failovers/unretried-client.js';
 import { SimulatedBrokers } from '../simulated-brokers.js';
 import { SimulatedNetwork } from '../simulated-channel.js';
 import { SimulatedClients } from '../simulated-clients.js';
@@ -127,7 +129,15 @@ class SimulatedChange {
     await this.#clients.deploy();
     const limited =
       request.partitionCount === undefined ? undefined : await this.#clients.startLimitedJobs(this.#events);
-    const ordering = Promise.all([this.#keepOrdering(), limited?.workWhile(() => this.#isOrdering)]);
+    const { gateway, process } = this.#clients;
+    const { records } = this.#events;
+    const unretried = new UnretriedClient('once', gateway.bus, process, records, new Set(), this.#fail);
+    await unretried.deploy();
+    const ordering = Promise.all([
+      this.#keepOrdering(),
+      unretried.workWhile(() => this.#isOrdering, 1),
+      limited?.workWhile(() => this.#isOrdering),
+    ]);
     if (lostBrokerId !== undefined) this.#brokers.processes[lostBrokerId]?.kill();
     const plan = await this.#plan(request);
     const crashed = this.#crashAt(crashOf(this.seed, plan.plannedChanges), plan.plannedChanges);
@@ -143,6 +153,7 @@ class SimulatedChange {
     await this.#until(() => this.#idlePartition());
     this.#isOrdering = false;
     await ordering;
+    checkLogs(records);
     await this.#clients.repeatStarts();
     await limited?.conclude();
     await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());

@@ -2,7 +2,6 @@
 export { COVERAGE_VARIABLE, readCoverage } from './coverage-files.js';
 export {
   coverageOf,
-  PART_KINDS,
   partText,
   percentOf,
   shareOf,

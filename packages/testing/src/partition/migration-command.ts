@@ -39,7 +39,7 @@ export interface MigrationConflict {
 export function dryRunOf(
   migration: LogCommand<'PROCESS_INSTANCE_MIGRATION'>,
 ): LogCommand<'PROCESS_INSTANCE_MIGRATION'> {
-  const reports = { reportsKeptProperties: true, reportsTokenConflicts: true };
+  const reports = { reportsKeptProperties: true, reportsTokenConflicts: true, reportsCompensations: true };
   return {
     ...migration,
     intent: 'CHECK',

@@ -4,4 +4,4 @@ export { UnknownInstance } from './recorded-instance.js';
 export { replay, type ReplayedInstance, type ReplayOptions } from './replay.js';
 export type * from './shadow-report.js';
 export { ShadowRun, type RecordedHierarchy, type ShadowRunSettings } from './shadow-run.js';
-export { isTimeZone, zonesFor } from './time-zones.js';
+export { isTimeZone } from './time-zones.js';

@@ -1,11 +1,5 @@
 /** Reads records as exporters write them: one JSON object per line. */
-import {
-  canonicalJson,
-  membersOf,
-  readForeignRecord,
-  type AnyRecord,
-  type ForeignRecord,
-} from '@grevy/protocol';
+import { type AnyRecord, type ForeignRecord, membersOf, readForeignRecord, wholeJson } from '@grevy/protocol';
 
 export interface RecordLines {
   /** The records in log order, partition by partition, without duplicates. */
@@ -25,7 +19,7 @@ export function readRecordLines(text: string): RecordLines {
   let truncatedLine: number | undefined;
   for (const [index, line] of lines.entries()) {
     if (line.trim() === '') continue;
-    const json = objectJson(line);
+    const json = wholeJson(line, 'OBJECT');
     if (json === undefined && index + 1 === lastNumber && found.size > 0 && mayBeTruncated(line)) {
       truncatedLine = lastNumber;
       break;
@@ -42,13 +36,6 @@ export function readRecordLines(text: string): RecordLines {
 /** Whether a line may be an incomplete record. After a power failure, a file system may show zeros in place of the last write. */
 function mayBeTruncated(line: string): boolean {
   return line.startsWith('{') || line.startsWith('\0');
-}
-
-function objectJson(line: string): string | undefined {
-  const json = canonicalJson(line);
-  return json.kind === 'value' && json.type === 'OBJECT' && line.slice(json.end).trim() === ''
-    ? json.text
-    : undefined;
 }
 
 function recordOf(json: string | undefined, number: number): ForeignRecord {

@@ -137,9 +137,11 @@ export class RecordedResources {
   #deploy(files: readonly RecordedFile[]): Deployment {
     return files.toSorted(byPosition).map((file) => {
       for (const id of file.ids) this.#latest.set(id, file);
+      // A model is converted to UTF-8, because a deployment rejects some encodings that older releases have stored.
+      const isModel = !['FORM', 'RESOURCE'].includes(file.created.valueType);
       const resource = this.deployed.get(file) ?? {
         name: this.#freeName(file.name),
-        content: Buffer.from(file.content),
+        content: isModel ? Buffer.from(xmlText(file.content)) : Buffer.from(file.content),
       };
       this.deployed.set(file, resource);
       return resource;

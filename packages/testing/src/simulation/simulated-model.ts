@@ -1,6 +1,7 @@
 /** The model files of a simulation. They are read once and reused for every simulated path. */
 import { readBpmn, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { followers, readModelData, type ModelSource } from '@grevy/bpmn/data-flow';
+import { getOrCreate } from '@grevy/protocol';
 import { resourceNameOf } from '@grevy/protocol/resource-name';
 import { parseXml } from '@grevy/xml';
 import { readsActors } from '../actor.js';
@@ -90,13 +91,11 @@ export class SimulatedModel {
    * Returns the elements that one instance may legitimately pass several times: those in loops and after non-interrupting events.
    */
   repeatedElements(process: ExecutableProcess): ReadonlySet<string> {
-    const known = this.#repeated.get(process);
-    if (known !== undefined) return known;
-    const nodes = process.elements.filter((element): element is FlowNode => 'outgoing' in element);
-    const inLoops = nodes.filter((node) => followers([node]).has(node));
-    const events = nodes.filter((node) => 'interrupting' in node && !node.interrupting);
-    const repeated = new Set([...inLoops, ...followers([...inLoops, ...events])].map(({ id }) => id));
-    this.#repeated.set(process, repeated);
-    return repeated;
+    return getOrCreate(this.#repeated, process, () => {
+      const nodes = process.elements.filter((element): element is FlowNode => 'outgoing' in element);
+      const inLoops = nodes.filter((node) => followers([node]).has(node));
+      const events = nodes.filter((node) => 'interrupting' in node && !node.interrupting);
+      return new Set([...inLoops, ...followers([...inLoops, ...events])].map(({ id }) => id));
+    });
   }
 }

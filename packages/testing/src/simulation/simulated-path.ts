@@ -9,7 +9,7 @@ import {
 } from '@grevy/bpmn';
 import { EXACT_JSON, type JsonObject } from '@grevy/client';
 import { fromJson } from '@grevy/feel';
-import type { AnyRecord, Key, ValueOf } from '@grevy/protocol';
+import { type AnyRecord, getOrCreate, type Key, type ValueOf } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import type { ActorOption } from '../actor.js';
 import { jobsAt } from '../jobs/waiting-job.js';
@@ -348,11 +348,7 @@ export class SimulatedPath {
   #arrivalOf(messageName: string): Arrival {
     // On a long path every message arrives in time, so that a loop which waits for a message eventually ends.
     if (this.steps.length > MAX_SIMULATED_STEPS / 2) return 'in-time';
-    const known = this.#arrivals.get(messageName);
-    if (known !== undefined) return known;
-    const arrival = pick(ARRIVALS, this.#random) ?? 'in-time';
-    this.#arrivals.set(messageName, arrival);
-    return arrival;
+    return getOrCreate(this.#arrivals, messageName, () => pick(ARRIVALS, this.#random) ?? 'in-time');
   }
 
   #publish(message: SentMessage, timeToLiveMs = 0): void {

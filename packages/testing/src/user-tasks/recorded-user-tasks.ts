@@ -2,17 +2,19 @@
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
 import type { UserTaskRow } from '@grevy/gateway';
 import {
+  type AnyRecord,
   epochMsOfTaskDate,
+  type EventIntentOf,
+  getOrCreate,
+  type Key,
   keyToText,
   NO_KEY,
-  userTaskOfHeaders,
-  VALUE_TYPES,
-  type AnyRecord,
-  type EventIntentOf,
-  type Key,
   type ProcessInstanceValue,
   type RecordOf,
+  USER_TASK_STATE_AFTER,
+  userTaskOfHeaders,
   type UserTaskValue,
+  VALUE_TYPES,
 } from '@grevy/protocol';
 import { descendantsOf, parseXml } from '@grevy/xml';
 
@@ -35,20 +37,7 @@ interface Task {
 
 /** A user task's state after each event. Undefined means that the event leaves the state unchanged. */
 const STATES: Readonly<Record<EventIntentOf<'USER_TASK'>, State | undefined>> = {
-  CREATING: 'CREATING',
-  CREATED: 'CREATED',
-  ASSIGNING: 'ASSIGNING',
-  CLAIMING: 'ASSIGNING',
-  ASSIGNED: 'CREATED',
-  ASSIGNMENT_DENIED: 'CREATED',
-  UPDATING: 'UPDATING',
-  UPDATED: 'CREATED',
-  UPDATE_DENIED: 'CREATED',
-  COMPLETING: 'COMPLETING',
-  COMPLETED: 'COMPLETED',
-  COMPLETION_DENIED: 'CREATED',
-  CANCELING: 'CANCELING',
-  CANCELED: 'CANCELED',
+  ...USER_TASK_STATE_AFTER,
   CORRECTED: undefined,
   MIGRATED: undefined,
 };
@@ -196,14 +185,11 @@ class TaskHistory {
    * names.
    */
   #namesIn(definitionKey: Key): ReadonlyMap<string | undefined, string | undefined> {
-    let names = this.#names.get(definitionKey);
-    if (names === undefined) {
+    return getOrCreate(this.#names, definitionKey, () => {
       const parsed = parseXml(this.#files.get(definitionKey) ?? new Uint8Array());
       const elements = parsed.ok ? [...descendantsOf(parsed.document.root)] : [];
-      names = new Map(elements.map((element) => [element.attribute('id'), element.attribute('name')]));
-      this.#names.set(definitionKey, names);
-    }
-    return names;
+      return new Map(elements.map((element) => [element.attribute('id'), element.attribute('name')]));
+    });
   }
 }
 

@@ -13,6 +13,7 @@ import {
   parseDocument,
   userTaskOfHeaders,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { documentOf } from '../partition/command-requests.js';
 
 export class SubmittedForms {
@@ -58,7 +59,9 @@ export class SubmittedForms {
     const form = new FilledForm(json, new Map(documentEntries(variables)), this.runtime(), false);
     const violations = fillIn(form, documentOf(entries));
     if (violations.length > 0)
-      throw new Error(`The form of the ${owner} cannot be submitted. ${formatViolations(violations)}.`);
+      throw new Error(
+        `The form of the ${owner} cannot be submitted. ${errorMessageOf('FORM_MISMATCH', formatViolations(violations))}.`,
+      );
     const parsed = parseDocument(sentVariables(form).variables);
     if (!parsed.ok) throw new Error(parsed.message);
     return parsed.document;

@@ -3,26 +3,7 @@ import type { XmlElement } from '../document.js';
 import { NC_NAME } from '../names.js';
 import { isUriReference } from './uri-reference.js';
 
-export type SimpleTypeName =
-  | 'string'
-  | 'anyURI'
-  | 'boolean'
-  | 'integer'
-  | 'int'
-  | 'unsignedByte'
-  | 'double'
-  | 'ID'
-  | 'IDREF'
-  | 'NCName'
-  | 'QName';
-
-export type SimpleType =
-  | { readonly kind: 'built-in'; readonly name: SimpleTypeName }
-  | { readonly kind: 'enumeration'; readonly name: string; readonly values: readonly string[] }
-  /** A union of anyURI and a list of names that are not URIs. */
-  | { readonly kind: 'uri-or-name'; readonly name: string; readonly names: readonly string[] };
-
-const NAMES: ReadonlySet<string> = new Set<SimpleTypeName>([
+const NAMES = [
   'string',
   'anyURI',
   'boolean',
@@ -34,10 +15,17 @@ const NAMES: ReadonlySet<string> = new Set<SimpleTypeName>([
   'IDREF',
   'NCName',
   'QName',
-]);
+] as const;
+export type SimpleTypeName = (typeof NAMES)[number];
+
+export type SimpleType =
+  | { readonly kind: 'built-in'; readonly name: SimpleTypeName }
+  | { readonly kind: 'enumeration'; readonly name: string; readonly values: readonly string[] }
+  /** A union of anyURI and a list of names that are not URIs. */
+  | { readonly kind: 'uri-or-name'; readonly name: string; readonly names: readonly string[] };
 
 export function isSimpleTypeName(name: string): name is SimpleTypeName {
-  return NAMES.has(name);
+  return NAMES.some((each) => each === name);
 }
 
 export const XSD_NAMESPACE = 'http://www.w3.org/2001/XMLSchema';

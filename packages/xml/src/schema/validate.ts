@@ -16,7 +16,6 @@ import {
   type SchemaViolation,
 } from './content-violations.js';
 import { startOf, stateAfter, type Leaf } from './content-model.js';
-import { firstInHashOrder } from './reference-order.js';
 import {
   expandedName,
   type AttributeUse,
@@ -92,7 +91,7 @@ class Validator {
 
   /** Reports an IDREF that matches no ID. This can be checked only after the whole document has been validated. */
   unboundReference(line: number): SchemaViolation | undefined {
-    const reference = firstInHashOrder([...this.#references].filter((name) => !this.#ids.has(name)));
+    const reference = [...this.#references].find((name) => !this.#ids.has(name));
     if (reference === undefined) return undefined;
     return { line, message: `cvc-id.1: There is no ID/IDREF binding for IDREF '${reference}'.` };
   }

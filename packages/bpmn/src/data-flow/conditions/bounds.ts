@@ -3,7 +3,7 @@
  * hundreds of flows.
  */
 import { isNumber, toDouble, type FeelValue } from '@grevy/feel';
-import { append, groupBy } from '../../group-by.js';
+import { append } from '../../grouping.js';
 import type { Budget } from '../budget.js';
 import { CaseSearch } from './case-search.js';
 import { requiredPathsOf } from './comparisons.js';
@@ -40,7 +40,7 @@ function searchBounds(condition: Condition, budget: Budget): Bounds {
     return false;
   });
   if (outcome === 'unknown') return NO_BOUNDS;
-  const bounds = [...groupBy(all, ({ path }) => path)].flatMap(([path, comparisons]) => {
+  const bounds = [...Map.groupBy(all, ({ path }) => path)].flatMap(([path, comparisons]) => {
     const range = rangeOf(
       met.get(path) ?? [],
       comparisons.map(({ constant }) => constant),

@@ -12,7 +12,6 @@ import {
   variableTextWithSeconds,
   type FeelValue,
 } from '@grevy/feel';
-import { groupBy } from '../../group-by.js';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import { compare } from '../decision-tables/axis.js';
 import { evaluate, typeOf } from '../decision-tables/table.js';
@@ -92,12 +91,12 @@ function fits(value: Candidate['value'], shape: Shape): boolean {
 }
 
 function comparedValues(path: string, comparisons: readonly Comparison[]): readonly Candidate[] {
-  const candidates = [...groupBy(comparisons, ({ of }) => of)].flatMap(([of, alike]) => {
+  const candidates = [...Map.groupBy(comparisons, ({ of }) => of)].flatMap(([of, alike]) => {
     const constants = alike.map(({ constant }) => constant).filter((constant) => constant !== null);
     const isOrdered = alike.some((each) => each.isOrdered);
     const below = alike.some((each) => each.isOperand) ? constants.filter(isNumber) : [];
     const values = [
-      ...[...groupBy(constants, typeOf).values()].flatMap((each) => valuesAround(each, isOrdered)),
+      ...[...Map.groupBy(constants, typeOf).values()].flatMap((each) => valuesAround(each, isOrdered)),
       ...below.map((high) => evaluate('ceiling(high) - 1', { high })),
     ];
     switch (of) {

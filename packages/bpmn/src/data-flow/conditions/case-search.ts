@@ -3,7 +3,6 @@
  * when it is read, so a comparison that decides a condition prunes all combinations of the later variables.
  */
 import { FeelContext, type FeelValue } from '@grevy/feel';
-import { groupBy } from '../../group-by.js';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Budget } from '../budget.js';
 import type { Shape } from '../shape.js';
@@ -39,7 +38,7 @@ export class CaseSearch {
   ) {
     const comparisons = conditions.flatMap((condition) => condition.comparisons.all);
     if (!budget.spend(conditions.length + comparisons.length * STEPS_PER_COMPARISON)) return;
-    const byPath = groupBy(comparisons, ({ path }) => path);
+    const byPath = Map.groupBy(comparisons, ({ path }) => path);
     for (const path of byPath.keys()) {
       for (let end = path.indexOf('.'); end >= 0; end = path.indexOf('.', end + 1)) {
         const [owner, [name = '']] = [path.slice(0, end), path.slice(end + 1).split('.', 1)];

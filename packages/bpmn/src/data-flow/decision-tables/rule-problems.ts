@@ -2,7 +2,6 @@
 import { compile, same, textOf, type FeelValue } from '@grevy/feel';
 import { DATA_FLOW_LIMITS } from '../../limits.js';
 import type { Budget } from '../budget.js';
-import { groupBy } from '../../group-by.js';
 import { childrenOf } from '../decision-variables.js';
 import { Axis } from './axis.js';
 import { EVERYTHING, intersectionOf, unionOf, type Intervals } from './intervals.js';
@@ -23,7 +22,7 @@ export class RuleProblems {
     private readonly budget: Budget,
     getsIntegers: (input: Column) => boolean,
   ) {
-    this.#axes = [...groupBy(table.inputs, ({ name }) => name)].map(
+    this.#axes = [...Map.groupBy(table.inputs, ({ name }) => name)].map(
       ([name, columns]) => new Axis(name, columns, columns.some(getsIntegers)),
     );
     this.#allowed = this.#axes.map((axis) => {
@@ -166,7 +165,7 @@ function dependentAxes(axes: readonly Axis[]): ReadonlySet<Axis> {
     return compiled.ok ? compiled.expression.freeNames.map((name) => ({ name, axis })) : [];
   });
   return new Set(
-    [...groupBy(reads, ({ name }) => name).values()]
+    [...Map.groupBy(reads, ({ name }) => name).values()]
       .filter((readers) => readers.length > 1 && readers.some(({ axis }) => !PATH.test(axis.name)))
       .flatMap((readers) => readers.map(({ axis }) => axis)),
   );

@@ -3,7 +3,6 @@ import { compile, isNumber, isTemporal, type CompileResult, type FeelValue } fro
 import { readExpression, readUnaryTests, type Node } from '@grevy/feel/syntax';
 import type { XmlElement } from '@grevy/xml';
 import { childrenOf, textIn } from '../decision-variables.js';
-import { groupBy } from '../../group-by.js';
 
 /** A probable mistake in a decision table that is valid enough to deploy. */
 export type TableProblem = readonly [xml: XmlElement, message: string, evidence?: 'proven'];
@@ -134,5 +133,5 @@ export function typeOf(value: FeelValue): string {
 }
 
 export function commonestType(values: readonly FeelValue[]): string | undefined {
-  return [...groupBy(values, typeOf)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
+  return [...Map.groupBy(values, typeOf)].sort(([, a], [, b]) => b.length - a.length)[0]?.[0];
 }

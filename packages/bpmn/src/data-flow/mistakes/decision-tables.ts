@@ -12,7 +12,6 @@ import {
   type Table,
   type TableProblem,
 } from '../decision-tables/table.js';
-import { groupBy } from '../../group-by.js';
 import { childrenOf } from '../decision-variables.js';
 import { Inference } from '../inference.js';
 import { kindOf } from '../shape.js';
@@ -59,7 +58,7 @@ export function* decisionTableMistakes(flow: DataFlow): Generator<Mistake> {
  * file makes it an integer at every task that calls the decision.
  */
 function integerInputsOf({ reads }: DataFlow, budget: Budget): (input: Column) => boolean {
-  const byInput = groupBy(reads, ({ place }) => place.xml?.parent);
+  const byInput = Map.groupBy(reads, ({ place }) => place.xml?.parent);
   return ({ xml, name }) =>
     byInput.get(xml)?.every(({ read }) => {
       if (read.kind !== 'variable') return true;
@@ -90,7 +89,7 @@ function variablesOf(
     read.kind === 'variable' && read.found === undefined && !withWords.has(place.xml) ? read.name : [],
   );
   const known = new Set([...declared, ...readElsewhere]);
-  const byCell = groupBy(reads, ({ place }) => place.xml);
+  const byCell = Map.groupBy(reads, ({ place }) => place.xml);
   // An unquoted word is also accepted as a variable in two special cases, so that it is not reported here:
   // - The cell was not analysed, because no decision uses its business knowledge model.
   // - The word is one of the input's known string values. Another check reports that mistake.
@@ -113,7 +112,7 @@ function* columnProblems({ xml, hitPolicy, inputs, outputs }: Table): Generator<
         input,
         `The input expression ${name} is in quotes, so the rules test this string instead of a variable.`,
       ];
-  for (const [name, [, second]] of groupBy(outputs, (output) => output.name))
+  for (const [name, [, second]] of Map.groupBy(outputs, (output) => output.name))
     if (second !== undefined)
       yield [second.xml, `Two outputs have the name '${name}', so the result has only one of them.`];
   if (

@@ -2,7 +2,6 @@
 import { Budget } from '../budget.js';
 import { ContractFlow } from '../contract-flow.js';
 import type { DataFlow } from '../data-flow.js';
-import { groupBy } from '../../group-by.js';
 import { InferredFlow } from '../inferred-flow.js';
 import type { ModelData } from '../model-data.js';
 import { reachabilityOf } from '../reachability.js';
@@ -108,7 +107,7 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
 
 function* unreachableElements({ elements }: ModelData): Generator<Mistake> {
   const proofs = new Budget();
-  for (const [process, members] of groupBy(elements, (data) => data.process)) {
+  for (const [process, members] of Map.groupBy(elements, (data) => data.process)) {
     const reasons = new Map(
       reachabilityOf(process, proofs).unreachable.map(({ node, reason }) => [node.id, reason]),
     );

@@ -1,7 +1,6 @@
 /** Finds the elements that lack an outgoing sequence flow, and the branches that lack a condition. */
 import type { FlowNode } from '../../model/elements.js';
 import type { DataFlow } from '../data-flow.js';
-import { groupBy } from '../../group-by.js';
 import { reachableNodes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
 
@@ -18,7 +17,7 @@ export function* forgottenFlows({ models }: DataFlow): Generator<Mistake> {
       yield { kind: 'missing-flow', place, message };
     }
   }
-  for (const members of groupBy(nodes, ({ node }) => node.flowScope).values()) {
+  for (const members of Map.groupBy(nodes, ({ node }) => node.flowScope).values()) {
     // Skip a scope with unreachable elements. Its missing flow is already reported through the unreachable target.
     if (members.some(({ node }) => !reachable.has(node))) continue;
     const hasEndEvent = members.some(({ node }) => node.elementType === 'END_EVENT');

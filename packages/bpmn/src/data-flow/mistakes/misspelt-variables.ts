@@ -5,7 +5,6 @@ import type { ProcessElement } from '../../model/elements.js';
 import { CAUGHT_ERROR_FIELDS } from '../built-ins.js';
 import type { DataFlow, PlacedRead } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
-import { groupBy } from '../../group-by.js';
 import { lookUp, namesIn, type Operand, type Scope } from '../scope.js';
 import { kindOf, type Field } from '../shape.js';
 import { Variable, type Write } from '../variable.js';
@@ -26,8 +25,8 @@ const MISSPELT_LITERAL = /^(?:true|false|null)$/i;
 
 export function* misspeltVariables(flow: DataFlow): Generator<Mistake> {
   const rootOf = (data: ElementData | undefined): Scope | undefined => data && flow.scopesOf(data).root;
-  const members = groupBy(flow.models.elements, rootOf);
-  for (const [root, reads] of groupBy(flow.reads, ({ by }) => rootOf(by))) {
+  const members = Map.groupBy(flow.models.elements, rootOf);
+  for (const [root, reads] of Map.groupBy(flow.reads, ({ by }) => rootOf(by))) {
     const finder = new Finder(flow, members.get(root) ?? [], reads);
     for (const read of reads) {
       const message = finder.problemOf(read);
@@ -75,7 +74,7 @@ class Finder {
       );
     });
     const written = locals.filter(({ name, variable }) => !this.#isComputedFrom(variable, name));
-    this.#locals = groupBy(written, ({ name }) => name);
+    this.#locals = Map.groupBy(written, ({ name }) => name);
     this.#behindUnknownWriters = behindUnknownWriters(members);
     for (const { kind, variable, source } of members.flatMap(({ assignments }) => assignments)) {
       const result = kind === 'decision' ? flow.models.decisions.get(source.text)?.shape.object : undefined;

@@ -11,7 +11,6 @@ import { callersByProcessId, catchersOf, processOf } from '../caught-errors.js';
 import type { DataFlow } from '../data-flow.js';
 import type { ElementData } from '../element-data.js';
 import type { ModelData } from '../model-data.js';
-import { groupBy } from '../../group-by.js';
 import { withFlowScopes } from '../reachability.js';
 import type { Mistake } from './mistake.js';
 
@@ -67,7 +66,7 @@ class ErrorPaths {
 
   constructor(private readonly models: ModelData) {
     this.#callers = callersByProcessId(models.processes);
-    this.#members = groupBy(models.elements, ({ process }) => process.id);
+    this.#members = Map.groupBy(models.elements, ({ process }) => process.id);
   }
 
   thrownBy({ element, job }: ElementData, depth = 0): readonly Code[] {

@@ -2,7 +2,6 @@
  * Finds call activities that can undo the writes of other elements. A called process starts with copies of its caller's variables,
  * and by default returns all of them, also those that it has not changed (spec 11 §11.9).
  */
-import { groupBy } from '../../group-by.js';
 import type { CallActivity, ProcessElement } from '../../model/elements.js';
 import { Budget } from '../budget.js';
 import type { DataFlow } from '../data-flow.js';
@@ -34,7 +33,7 @@ export function* staleCopies(flow: DataFlow): Generator<Mistake> {
   // model check fails when that budget runs out.
   const budget = new Budget();
   const calls = flow.models.elements.filter((data): data is Call => returnsAll(data.element));
-  for (const [process, own] of groupBy(calls, (call) => call.process)) {
+  for (const [process, own] of Map.groupBy(calls, (call) => call.process)) {
     const branches = new ParallelBranches(process, budget);
     for (const call of own) {
       const conflict = outputCollectionConflict(call) ?? conflictWithRivals(call, branches, flow, budget);

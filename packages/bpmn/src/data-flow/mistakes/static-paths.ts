@@ -21,17 +21,13 @@ const TAKES_NAME =
 
 export function* staticPaths(flow: DataFlow): Generator<Mistake> {
   const readNames = new Set(flow.reads.flatMap(({ read }) => (read.kind === 'variable' ? read.name : [])));
-  const reported = new Set([...missingEqualsSigns(flow)].map(({ place }) => place.xml));
+  let reported: ReadonlySet<unknown> | undefined;
   for (const by of flow.models.elements) {
     for (const { kind, variable, path, source } of by.assignments) {
       const text = source.text.trim();
-      if (
-        source.name !== 'source' ||
-        reported.has(source.xml) ||
-        !PATH.test(text) ||
-        DOTTED_CONSTANT.test(text)
-      )
-        continue;
+      if (source.name !== 'source' || !PATH.test(text) || DOTTED_CONSTANT.test(text)) continue;
+      reported ??= new Set([...missingEqualsSigns(flow)].map(({ place }) => place.xml));
+      if (reported.has(source.xml)) continue;
       const [first = '', ...fields] = text.split(/[.[]/);
       const target = path.at(-1) ?? variable;
       const isNamedAlike = target.toLowerCase().endsWith((fields.at(-1) ?? text).toLowerCase());

@@ -1,6 +1,5 @@
 /** Lists the variables that the models read and that workers need, each with the writes that can supply it. */
 import { propertyOf } from '@grevy/forms';
-import { groupBy } from '../../group-by.js';
 import type { ExecutableProcess } from '../../model/elements.js';
 import type { ContractFlow } from '../contract-flow.js';
 import type { Point } from '../control-flow.js';
@@ -46,7 +45,7 @@ export interface Need {
 }
 
 export function* needsOf(flow: ContractFlow): Generator<Need> {
-  const nullTests = groupBy(
+  const nullTests = Map.groupBy(
     flow.reads.filter(({ read }) => read.kind === 'variable' && read.handlesNull),
     ({ place }) => place.field ?? place.xml,
   );

@@ -6,7 +6,6 @@ import { ContractFlow } from '../contract-flow.js';
 import type { Contract } from '../contract.js';
 import type { Point } from '../control-flow.js';
 import type { ElementData } from '../element-data.js';
-import { groupBy } from '../../group-by.js';
 import type { ModelData } from '../model-data.js';
 import { needsOf, type Need } from './needs.js';
 
@@ -30,7 +29,7 @@ export class RunningFlow {
       { trustsForms: true },
     );
     this.needs = [...needsOf(this.flow)];
-    this.needsByKey = groupBy(this.needs, ({ key }) => key);
+    this.needsByKey = Map.groupBy(this.needs, ({ key }) => key);
   }
 
   /** The call activities that lead to a process, at any depth. */

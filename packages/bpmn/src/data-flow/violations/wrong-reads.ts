@@ -2,7 +2,6 @@
 import type { ContractFlow } from '../contract-flow.js';
 import type { PlacedRead } from '../data-flow.js';
 import { inputColumnsOf, textIn } from '../decision-variables.js';
-import { groupBy } from '../../group-by.js';
 import { kindOfLiteral, literalOf } from '../literals.js';
 import { invisibleLocalOf } from '../mistakes/invisible-locals.js';
 import type { Position } from '../reaching-writes.js';
@@ -16,7 +15,7 @@ type ReadOf<Kind> = Extract<Read, { kind: Kind }>;
 
 export function* wrongReads(flow: ContractFlow): Generator<Violation> {
   const used = flow.reads.filter(({ by }) => by !== undefined);
-  for (const reads of groupBy(used, ({ text, place }) => text ?? place.field ?? place.xml).values()) {
+  for (const reads of Map.groupBy(used, ({ text, place }) => text ?? place.field ?? place.xml).values()) {
     const users = new Set(reads.map(({ by }) => by));
     const found = reads.flatMap((placed, at) => {
       const position = flow.positionOfRead(placed);
@@ -26,7 +25,7 @@ export function* wrongReads(flow: ContractFlow): Generator<Violation> {
       const isUnproven = mayBeIntended(placed, flow);
       return { placed, violation: { ...problem, place, position, read, isUnproven } };
     });
-    for (const same of groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
+    for (const same of Map.groupBy(found, ({ placed }) => subjectOf(placed.read)).values()) {
       // Several elements may share one form or decision, and each may supply different variables to it. A problem in a form, or a
       // comparison with an impossible option, is therefore reported only if it occurs for all of these elements.
       const isWrongForAll = new Set(same.map(({ placed }) => placed.by)).size === users.size;

@@ -1,5 +1,6 @@
 /** Defines the command group `grevy backup`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
+import { addManagementFlags } from '../../terminal/help-layout.js';
 import { lazyAction } from '../../terminal/lazy-action.js';
 
 /**
@@ -28,11 +29,7 @@ export function addBackupCommands(program: Command): Command {
     .description('Delete a backup from the store')
     .argument('<id>', 'the backup, as "grevy backup list" shows it')
     .action(lazyAction(async () => (await import('./backup.js')).deleteBackup));
-  for (const command of backup.commands) {
-    command
-      .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')
-      .option('--json', 'print JSON');
-  }
+  for (const command of backup.commands) addManagementFlags(command);
   return backup
     .command('verify')
     .description(

@@ -1,5 +1,6 @@
 /** `grevy backup create|list|delete`: the backups of a running server, through its management port. */
 import { setTimeout } from 'node:timers/promises';
+import type { MissingHistory } from '@grevy/api';
 import { BACKUP_POLL_MS } from '../../limits.js';
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
@@ -7,11 +8,7 @@ import { lineWidth, printResult, type OutputOptions } from '../../terminal/outpu
 import { ProgressBar } from '../../terminal/progress-bar.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { tableText, type Column } from '../../terminal/table.js';
-import {
-  formatMissingPeriod,
-  formatMissingPeriods,
-  type MissingPeriod,
-} from '../history/format-missing-history.js';
+import { formatMissingPeriod, formatMissingPeriods } from '../history/format-missing-history.js';
 
 interface BackupOptions extends ManagementOptions, OutputOptions {}
 
@@ -24,7 +21,7 @@ interface Backup {
   readonly backupId: number;
   readonly state: string;
   readonly failureReason?: string;
-  readonly missingHistory?: readonly MissingPeriod[];
+  readonly missingHistory?: readonly MissingHistory[];
   readonly progress?: { readonly doneBytes: number; readonly totalBytes: number };
   readonly details: readonly { readonly createdAt?: string }[];
 }

@@ -1,6 +1,7 @@
 /** Defines the command group `grevy cluster`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
-import type { ClusterOptions, RemoveOptions, ScaleOptions, StatusOptions } from './cluster.js';
+import { addManagementFlags } from '../../terminal/help-layout.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
 
 const load = () => import('./cluster.js');
 
@@ -13,7 +14,7 @@ export function addClusterCommands(program: Command): void {
     .command('status')
     .description('Show which broker has which partitions, and the change in progress')
     .option('--wait', 'wait until the change in progress has ended')
-    .action(async (options: StatusOptions) => (await load()).showCluster(options));
+    .action(lazyAction(async () => (await load()).showCluster));
   const scale = cluster
     .command('scale')
     .description(
@@ -22,31 +23,23 @@ export function addClusterCommands(program: Command): void {
     .option('--brokers <count>', 'have the brokers from 0 to count - 1; new ones must be running')
     .option('--add <ids...>', 'add these running brokers')
     .option('--partitions <count>', 'number of partitions; it can never go down again')
-    .action(async (options: ScaleOptions) => (await load()).scaleCluster(options));
+    .action(lazyAction(async () => (await load()).scaleCluster));
   const remove = cluster
     .command('remove')
     .description('Move the replicas of brokers to the others, remove the brokers, and wait until it is done')
     .argument('<ids...>', 'the node ids of the brokers')
     .option('--force', 'the brokers are lost: drop their replicas without replacing them')
-    .action(async (ids: readonly string[], options: RemoveOptions) =>
-      (await load()).removeBrokers(ids, options),
-    );
+    .action(lazyAction(async () => (await load()).removeBrokers));
   cluster
     .command('cancel')
     .description('Cancel the change in progress; its completed steps stay')
     .argument('[id]', 'the change (default: the one in progress)')
-    .action(async (id: string | undefined, options: ClusterOptions) =>
-      (await load()).cancelChange(id, options),
-    );
+    .action(lazyAction(async () => (await load()).cancelChange));
   for (const command of [scale, remove]) {
     command
       .option('--replication-factor <count>', 'number of replicas of each partition')
       .option('--dry-run', 'show the steps, and change nothing')
       .option('--no-wait', 'return as soon as the change has started');
   }
-  for (const command of cluster.commands) {
-    command
-      .option('--management-address <address>', 'management port of a broker or gateway', '127.0.0.1:9600')
-      .option('--json', 'print JSON');
-  }
+  for (const command of cluster.commands) addManagementFlags(command);
 }

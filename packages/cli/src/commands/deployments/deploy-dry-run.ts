@@ -7,7 +7,6 @@ import { formatFinding } from '../../check/report.js';
 import { knowsRestAddress } from '../../release/deployment-target.js';
 import { failsDryRun, formatReleaseFindings, releaseFindings } from '../../release/release-report.js';
 import { runningServerAt } from '../../release/rest-server.js';
-import { RestFailure } from '../../rest/rest-client.js';
 import { withRest } from '../../rest/with-rest.js';
 import { counted } from '../../terminal/counted.js';
 import { CommandFailure } from '../../terminal/failure.js';
@@ -43,10 +42,7 @@ export async function deployDryRun(
       );
     const server = runningServerAt(rest, tenantId ?? settings.tenantId);
     const versions = await server.versions().catch((error: unknown) => {
-      const isOlder = error instanceof RestFailure && error.status === 404;
-      throw new CommandFailure(
-        `${UNCHECKED} ${isOlder ? 'A dry run needs a server of Grevy 1.3 or newer.' : messageOf(error)}`,
-      );
+      throw new CommandFailure(`${UNCHECKED} ${messageOf(error)}`);
     });
     const findings = await releaseFindings(files, versions, server);
     const lines = formatReleaseFindings(findings, 'error');

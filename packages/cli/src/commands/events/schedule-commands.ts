@@ -1,8 +1,7 @@
 /** Defines the subcommands of `grevy schedules`. */
 import type { Command } from 'commander';
-import { onRest, restAction } from '../../rest/rest-action.js';
+import { restAction } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
-import type { ScheduleOptions } from './schedules.js';
 
 const CHANGES = [
   ['pause', 'Stop the timers that start a process, also for its later versions'],
@@ -22,10 +21,7 @@ export function addScheduleCommands(program: Command): void {
       .argument('<process>', 'id of the process')
       .option('--element <id>', 'only this timer start event')
       .option('--tenant <id>', 'the process of this tenant instead of the default one')
-      .action(async (processId: string, options: ScheduleOptions, self: Command) => {
-        const command = await import('./schedules.js');
-        await onRest(self, (rest) => command.changeSchedule(change, processId, rest, options));
-      });
+      .action(restAction(async () => (await import('./schedules.js')).changeSchedule.bind(null, change)));
   }
   for (const command of group.commands) addServerFlags(command.option('--json', 'print JSON'));
 }

@@ -7,7 +7,7 @@ import { UsageFailure } from '../../terminal/failure.js';
 
 interface PostgresqlSchemaOptions extends SchemaRoles {
   readonly schema?: string;
-  readonly config?: string;
+  readonly config?: readonly string[];
 }
 
 /**

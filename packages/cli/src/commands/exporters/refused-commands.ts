@@ -1,6 +1,8 @@
 /** Defines the command group `grevy refused`. The code of each command is loaded only when it runs. */
 import type { Command } from 'commander';
-import type { RefusedAction, RefusedOptions } from './refused.js';
+import { addManagementFlags } from '../../terminal/help-layout.js';
+import { lazyAction } from '../../terminal/lazy-action.js';
+import type { RefusedAction } from './refused.js';
 
 const DESCRIPTIONS: readonly (readonly [RefusedAction, string])[] = [
   ['list', 'Show how many records each exporter has set aside, and in which files'],
@@ -20,11 +22,7 @@ export function addRefusedCommands(program: Command): void {
       .command(action)
       .description(description)
       .option('--exporter <id>', 'only the records of this exporter')
-      .option('--management-address <address>', 'management port of a broker or gateway', '127.0.0.1:9600')
-      .option('--json', 'print JSON')
-      .action(async (options: RefusedOptions) => {
-        const { refused } = await import('./refused.js');
-        await refused(action, options);
-      });
+      .action(lazyAction(async () => (await import('./refused.js')).refused.bind(null, action)));
   }
+  for (const command of group.commands) addManagementFlags(command);
 }

@@ -6,7 +6,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { loadSettings } from '../server/config.js';
 
 interface TestNotificationOptions {
-  readonly config?: string;
+  readonly config?: readonly string[];
   readonly to?: string;
 }
 

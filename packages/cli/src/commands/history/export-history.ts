@@ -21,7 +21,7 @@ import { writeWholeFile } from '../../terminal/whole-file.js';
 export interface ExportHistoryOptions extends OutputOptions {
   readonly output: string;
   readonly format?: ExportFormat;
-  readonly variables?: string;
+  readonly variables?: readonly string[];
 }
 
 const STANDARD_OUTPUT = '-';
@@ -45,8 +45,8 @@ export async function exportHistory(
   rest: RestClient,
   options: ExportHistoryOptions,
 ): Promise<void> {
-  const { output, format = formatOfFile(output), variables = '' } = options;
-  const request = { ...instanceSearchOf(words), variableNames: variableNamesIn(variables), format };
+  const { output, format = formatOfFile(output), variables = [] } = options;
+  const request = { ...instanceSearchOf(words), variableNames: variableNamesIn(variables.join()), format };
   const progress = new ProgressLine(options.json !== true && output !== STANDARD_OUTPUT);
   const counter = new RowCounter(format);
   const health = await rest.send<{ missingHistory?: readonly MissingHistory[] }>('GET', '/grevy/health');

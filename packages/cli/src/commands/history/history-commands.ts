@@ -1,11 +1,11 @@
 /** Defines the command group `grevy history`. The code of each command is loaded only when it runs. */
-import { EXPORT_CONTENTS, EXPORT_FORMATS, type ExportContent } from '@grevy/api/history-exports';
+import { EXPORT_CONTENTS, EXPORT_FORMATS } from '@grevy/api/history-exports';
 import { INSTANCE_TERMS, searchHelp } from '@grevy/api/search';
 import { Argument, type Command, Option } from 'commander';
-import { onRest } from '../../rest/rest-action.js';
-import { addServerFlags } from '../../terminal/help-layout.js';
+import { repeated } from '../../terminal/repeated-option.js';
+import { restAction } from '../../rest/rest-action.js';
+import { addManagementFlags, addServerFlags } from '../../terminal/help-layout.js';
 import { lazyAction } from '../../terminal/lazy-action.js';
-import type { ExportHistoryOptions } from './export-history.js';
 
 /**
  * Adds the group `grevy history` to the program.
@@ -41,11 +41,7 @@ export function addHistoryCommands(program: Command): Command {
       'Stop reporting what the history of a running server lacks now. Retention may then delete the last backup that has it. It needs MANAGEMENT_ENDPOINT_HISTORY_ENABLED=true.',
     )
     .action(lazyAction(async () => (await import('./history.js')).acceptHistoryLoss));
-  for (const command of [status, acceptLoss]) {
-    command
-      .option('--management-address <address>', 'management port of a broker', '127.0.0.1:9600')
-      .option('--json', 'print JSON');
-  }
+  for (const command of [status, acceptLoss]) addManagementFlags(command);
   return restore;
 }
 
@@ -69,19 +65,9 @@ function addExportCommand(history: Command): void {
     .option(
       '--variables <names>',
       'variables of the instance to include, such as total,customer.city',
-      (names: string, earlier: string | undefined) => (earlier === undefined ? names : `${earlier},${names}`),
+      repeated,
     )
     .option('--json', 'print JSON')
-    .action(
-      async (
-        content: ExportContent,
-        words: readonly string[],
-        options: ExportHistoryOptions,
-        self: Command,
-      ) => {
-        const { exportHistory } = await import('./export-history.js');
-        await onRest(self, (rest) => exportHistory(content, words, rest, options));
-      },
-    );
+    .action(restAction(async () => (await import('./export-history.js')).exportHistory));
   addServerFlags(command);
 }

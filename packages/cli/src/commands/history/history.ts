@@ -1,12 +1,13 @@
 /** `grevy history status|accept-loss`: shows or accepts the gaps in a running server's history, through its management port. */
+import type { MissingHistory } from '@grevy/api';
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
-import { formatMissingPeriods, type MissingPeriod } from './format-missing-history.js';
+import { formatMissingPeriods } from './format-missing-history.js';
 
 interface HistoryOptions extends ManagementOptions, OutputOptions {}
 
 interface Report {
-  readonly missingHistory: readonly MissingPeriod[];
+  readonly missingHistory: readonly MissingHistory[];
 }
 
 const HISTORY = '/actuator/history';

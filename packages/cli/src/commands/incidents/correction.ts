@@ -3,20 +3,21 @@
  * a single correction (ADR 312).
  */
 import type { Incident } from '@grevy/api';
+import { isOutOfRetries } from '@grevy/api/plain-words';
 import { MAX_CORRECTED_INCIDENTS } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
-import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { jsonObjectArgument } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { type Edit, EditArguments, type EditOptions, editsMember } from '../variables/edit-arguments.js';
-import { isFromOlderServer, newFlagsIn, upgradeAdvice, withFlags } from '../variables/edit-rejections.js';
-import type { Report } from '../instances/batch-operation.js';
+import { withFlags } from '../variables/edit-rejections.js';
+import type { BatchOptions, Report } from '../instances/batch-operation.js';
 import { type EditResult, reportOf } from '../variables/edit-report.js';
+import { confirmNewNames } from '../variables/new-names.js';
 import { storedTypesAt } from '../variables/stored-types.js';
+import { CaseWarnings } from './case-warnings.js';
 
-export interface CorrectionOptions extends EditOptions {
+export interface CorrectionOptions extends BatchOptions, EditOptions {
   /** The variables as JSON text, as `@FILE`, or as `-` for standard input. */
   readonly variables?: string;
   /** The ID or the key of the process or element whose variables are changed. */
@@ -24,7 +25,6 @@ export interface CorrectionOptions extends EditOptions {
   readonly refresh?: readonly string[];
   readonly refreshCopies?: boolean;
   readonly force?: boolean;
-  readonly dryRun?: boolean;
 }
 
 interface Group {
@@ -32,26 +32,19 @@ interface Group {
   sent?: Promise<void> | undefined;
 }
 
-const UNCHECKED_NOTE =
-  'Until its upgrade to Grevy 1.6, the server does not check a correction in a dry run. The real run may still reject it.';
-
-const UPGRADE_ADVICE =
-  'This correction needs a newer version of Grevy on every broker and gateway. Until the upgrade has finished, set the real values ' +
-  'of the variables and their local copies with "grevy set variables --local", and run this command without a correction.';
-
 export function asksForCorrection(options: CorrectionOptions): boolean {
-  return (
-    (options.variables ?? options.variableScope ?? options.refresh) !== undefined ||
-    newFlagsIn(options).length > 0
+  const { variables, variableScope, refresh, set, unset, expect, force, refreshCopies } = options;
+  return [variables, variableScope, refresh, set, unset, expect, force, refreshCopies].some(
+    (option) => option !== undefined,
   );
 }
 
 export class Correction {
   #edits: readonly Edit[] = [];
   readonly #results: EditResult[] = [];
-  #isUnchecked = false;
   /** Maps the key of each incident to its group. */
   #groups: ReadonlyMap<string, Group> | undefined;
+  #warnings: CaseWarnings | undefined;
 
   /**
    * Creates a correction from parsed options.
@@ -77,7 +70,7 @@ export class Correction {
       if (scope !== undefined) throw new UsageFailure('--variable-scope needs --variables, --set or --unset');
       if (options.refresh === undefined)
         throw new UsageFailure(
-          `Without a correction, ${newFlagsIn(options).join(' and ')} would do nothing. To compute a copy again, name it with --refresh`,
+          `Without a correction, ${options.force === true ? '--force' : `--${options.refreshCopies === false ? 'no-' : ''}refresh-copies`} would do nothing. To compute a copy again, name it with --refresh`,
         );
     }
     const json = variables === undefined ? undefined : await jsonObjectArgument(variables, '--variables');
@@ -93,7 +86,7 @@ export class Correction {
    * Call this before any incident is corrected.
    */
   async readTypesIn(incidents: readonly Incident[]): Promise<void> {
-    const isSentTwice = [...groupBy(incidents, rootOf).values()].some(
+    const isSentTwice = [...Map.groupBy(incidents, rootOf).values()].some(
       ({ length }) => length > MAX_CORRECTED_INCIDENTS,
     );
     if (isSentTwice && this.editArguments.removesItems)
@@ -102,6 +95,9 @@ export class Correction {
       );
     const keys = incidents.flatMap((each) => [each.processInstanceKey, rootOf(each)]);
     this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
+    // Only a job can run with a misspelt name unnoticed. Any other step fails again at once, which the command reports.
+    if (incidents.some(({ errorType }) => isOutOfRetries(errorType)))
+      await confirmNewNames(this.editArguments.setPaths, keys, this.rest, this.options);
   }
 
   /**
@@ -111,23 +107,28 @@ export class Correction {
   async applyTo({ incidentKey }: Incident, selected: readonly Incident[]): Promise<void> {
     this.#groups ??= groupsOf(selected);
     const group = this.#groups.get(incidentKey) ?? { incidentKeys: [incidentKey] };
-    group.sent ??= this.#send(group.incidentKeys).catch((error: unknown) => {
+    this.#warnings ??= new CaseWarnings(this.rest, [...new Set(this.#groups.values())]);
+    const send = async (): Promise<void> => {
+      const result = asksForCorrection(this.options) ? undefined : await this.#warnings?.of(group);
+      if (result === undefined) await this.#send(group.incidentKeys);
+      else this.#results.push(result);
+    };
+    group.sent ??= send().catch((error: unknown) => {
       if (error instanceof RestFailure && error.isBusy) group.sent = undefined;
       throw error;
     });
     await group.sent;
   }
 
-  /** Returns the report of the changes. It is empty if no correction was accepted, or if the server does not report changes. */
+  /** Returns the report of the changes. It is empty if no correction was accepted. */
   report(): Report {
-    if (this.#isUnchecked) return { lines: [UNCHECKED_NOTE], fields: { note: UNCHECKED_NOTE } };
     const report = reportOf(this.#results, this.#edits, this.options.dryRun === true);
     if (asksForCorrection(this.options)) return report;
     const { warnings = [] } = report;
     return {
       warnings,
       lines: [],
-      fields: warnings.length > 0 ? { kept: this.#results.flatMap(({ kept = [] }) => kept) } : {},
+      fields: warnings.length > 0 ? { kept: this.#results.flatMap(({ kept }) => kept) } : {},
     };
   }
 
@@ -137,31 +138,20 @@ export class Correction {
     const path = `/grevy/incidents/${first}/correction${isDryRun ? '/dry-run' : ''}`;
     const members = this.#members();
     if (others.length > 0) members.push(`"otherIncidentKeys":${JSON.stringify(others)}`);
-    const send = (all: readonly string[]) =>
-      this.rest.sendText<EditResult>('POST', path, `{${all.join(',')}}`);
+    if (!isDryRun) members.push('"reportResult":true');
     try {
-      this.#results.push(await send(isDryRun ? members : [...members, '"reportResult":true']));
+      this.#results.push(await this.rest.sendText<EditResult>('POST', path, `{${members.join(',')}}`));
     } catch (error) {
       if (!(error instanceof RestFailure)) throw error;
       // If the user has requested no correction, this request was sent only to get warnings. Its failure must then not prevent
       // the incident from being resolved.
-      if (!corrects) return;
-      if (!isFromOlderServer(error, path)) throw withFlags(error);
-      if (newFlagsIn(this.options).length > 0) throw upgradeAdvice(this.options, error);
-      this.#isUnchecked = isDryRun;
-      if (isDryRun) return;
-      await send(members).catch((plain: unknown) => {
-        if (!(plain instanceof RestFailure)) throw plain;
-        throw isFromOlderServer(plain, path)
-          ? new RestFailure(UPGRADE_ADVICE, plain.status, plain.code)
-          : plain;
-      });
+      if (corrects) throw withFlags(error);
     }
   }
 
   #members(): string[] {
     const { variables } = this;
-    const { variableScope: scope, refresh = [], refreshCopies, force } = this.options;
+    const { variableScope: scope, refresh = [], refreshCopies = true, force } = this.options;
     const scopeKey = scope !== undefined && isInt64(scope) ? scope : undefined;
     const members: string[] = [];
     if (this.#edits.length > 0) members.push(editsMember(this.#edits, scopeKey));
@@ -172,11 +162,8 @@ export class Correction {
           : `"localVariables":[{"scopeKey":"${scopeKey}","variables":${variables}}]`,
       );
     if (scope !== undefined && scopeKey === undefined) members.push(`"scopeId":${JSON.stringify(scope)}`);
-    // A gateway of version 1.3 would store the placeholder "(hidden)" as if it were the real value. So if the variables may
-    // contain it, the field `refresh` is sent even when empty. Such a gateway does not know that field, and rejects the request.
-    if (refresh.length > 0 || mayHaveHiddenPart(variables ?? ''))
-      members.push(`"refresh":${JSON.stringify(refresh)}`);
-    if (refreshCopies === true) members.push('"refreshCopies":true');
+    if (refresh.length > 0) members.push(`"refresh":${JSON.stringify(refresh)}`);
+    if (asksForCorrection(this.options)) members.push(`"refreshCopies":${refreshCopies}`);
     if (force === true) members.push('"force":true');
     return members;
   }
@@ -188,7 +175,7 @@ function rootOf({ rootProcessInstanceKey, processInstanceKey }: Incident): strin
 
 function groupsOf(incidents: readonly Incident[]): ReadonlyMap<string, Group> {
   const groups = new Map<string, Group>();
-  for (const all of groupBy(incidents, rootOf).values()) {
+  for (const all of Map.groupBy(incidents, rootOf).values()) {
     for (let from = 0; from < all.length; from += MAX_CORRECTED_INCIDENTS) {
       const group = {
         incidentKeys: all.slice(from, from + MAX_CORRECTED_INCIDENTS).map((each) => each.incidentKey),

@@ -16,12 +16,13 @@ interface IncidentsOptions extends ListingOptions {
   readonly trace?: boolean;
 }
 
-export const INCIDENT_COLUMNS: readonly Column<Incident>[] = [
+export const incidentColumns = (itemOf: (row: Incident) => string): readonly Column<Incident>[] => [
   { title: 'KEY', cell: (row) => row.incidentKey },
   { title: 'INSTANCE', cell: (row) => row.processInstanceKey },
   { title: 'PROCESS', cell: (row) => row.processDefinitionId, canBeCut: true },
   TENANT_COLUMN,
   { title: 'ELEMENT', cell: (row) => row.elementId, canBeCut: true },
+  { title: 'ITEM', cell: itemOf },
   { title: 'SINCE', cell: (row) => formatDate(row.creationTime) },
   { title: 'ERROR', cell: formatError, canBeCut: true },
 ];
@@ -34,7 +35,6 @@ export function incidents(
   if (options.byCause === true) return printCauses(words, rest, options);
   let numbers: ReadonlyMap<string, string> = new Map();
   const itemOf = ({ incidentKey }: Incident) => numbers.get(incidentKey) ?? '';
-  const afterElement = INCIDENT_COLUMNS.findIndex(({ title }) => title === 'ELEMENT') + 1;
   return printListing<Incident>(
     rest,
     {
@@ -42,7 +42,7 @@ export function incidents(
       filter: activeIncidents(words),
       sort: [{ field: 'creationTime', order: 'DESC' }],
       plural: 'incidents',
-      columns: INCIDENT_COLUMNS.toSpliced(afterElement, 0, { title: 'ITEM', cell: itemOf }),
+      columns: incidentColumns(itemOf),
       prepare: async (rows) => void (numbers = await itemNumbersOf(rows, rest)),
       ...(options.trace === true && {
         format: (rows) => rows.map((row) => formatWithTrace(row, itemOf(row))).join('\n\n'),

@@ -1,37 +1,35 @@
 /** `grevy resolve` and `grevy retry`: they correct variables, resolve incidents and check the outcome. */
 import type { Incident } from '@grevy/api';
-import { both, type Filter, INCIDENT_TERMS, selectionOf } from '@grevy/api/search';
+import { both, type Filter, INCIDENT_TERMS } from '@grevy/api/search';
 import { isOutOfRetries } from '@grevy/api/plain-words';
+import { DEFAULT_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import { isInt64, keysIn } from '../../terminal/key-argument.js';
+import { checkedSelectionOf } from '../bare-words.js';
 import { entityOf } from '../entity.js';
 import { asksForCorrection, Correction, type CorrectionOptions } from './correction.js';
-import { INCIDENT_COLUMNS } from './incidents.js';
+import { incidentColumns } from './incidents.js';
+import { itemNumbersOf } from './item-numbers.js';
 import { returnedIncidents } from './returned-incidents.js';
 import { endBackoffsOf, formatEndedBackoffs } from '../jobs/job-recovery.js';
-import {
-  runBatchOperation,
-  selectedRows,
-  type BatchOptions,
-  type Narrowed,
-} from '../instances/batch-operation.js';
+import { runBatchOperation, selectedRows, type Narrowed } from '../instances/batch-operation.js';
 
-type ResolveOptions = BatchOptions & CorrectionOptions;
-
-interface RetryOptions extends ResolveOptions {
+interface RetryOptions extends CorrectionOptions {
   readonly retries?: string;
 }
 
-/**
- * The note for a correction that finds no incident. That case is not a failure, because it also occurs when a successful command
- * is repeated.
- */
-const NO_INCIDENT_NOTE =
-  'No variable was changed, because no open incident was found. To edit variables without an incident, use "grevy set-variables".\n';
+/** Finding no incident is not a failure, because it also happens when a successful command is repeated. */
+const NO_INCIDENT_NOTE = 'No open incident was found among those that you may see.\n';
+const NO_CORRECTION_NOTE =
+  'No variable was changed, because no open incident was found among those that you may see. To edit variables without an incident, use "grevy set-variables".\n';
 
 /** Resolves every selected incident. A failed job gets one retry, without which the engine rejects the resolution. */
-export function resolve(words: readonly string[], rest: RestClient, options: ResolveOptions): Promise<void> {
+export function resolve(
+  words: readonly string[],
+  rest: RestClient,
+  options: CorrectionOptions,
+): Promise<void> {
   return again(words, rest, options, undefined, 1);
 }
 
@@ -57,14 +55,16 @@ export async function retry(
 async function again(
   words: readonly string[],
   rest: RestClient,
-  options: ResolveOptions,
+  options: CorrectionOptions,
   narrow: typeof ofFailedJobs | undefined,
   retries: number,
   backingOff: readonly string[] = [],
 ): Promise<void> {
   const correction = await Correction.of(options, rest);
   const { path, filter } = await selectionOfIncidents(words, rest);
+  let isNoneFound = false;
   let endedBackoffs = 0;
+  let itemNumbers: ReadonlyMap<string, string> = new Map();
   const endBackoffs = async () => {
     for (const key of backingOff) endedBackoffs += await endBackoffsOf(key, rest, options);
   };
@@ -77,7 +77,7 @@ async function again(
       filter: both(filter, { state: 'ACTIVE' }),
       narrow,
       keyField: 'incidentKey',
-      columns: INCIDENT_COLUMNS,
+      columns: incidentColumns(({ incidentKey }) => itemNumbers.get(incidentKey) ?? ''),
       verb: 'Resolve',
       done: 'Resolved',
       noun: 'incident',
@@ -93,8 +93,13 @@ async function again(
         };
       },
       concerned: async (found) => {
-        if (found.length === 0 && correction.changesVariables) process.stderr.write(NO_INCIDENT_NOTE);
+        isNoneFound = found.length === 0;
         await correction.readTypesIn(found);
+        if (options.dryRun === true && options.json !== true)
+          itemNumbers = await itemNumbersOf(
+            (narrow?.(found).rows ?? found).slice(0, DEFAULT_LISTED_ROWS),
+            rest,
+          );
         return found;
       },
       dryRun: (incident, selected) => correction.applyTo(incident, selected),
@@ -110,6 +115,10 @@ async function again(
     },
     options,
   );
+  if (!isNoneFound) return;
+  if (correction.changesVariables) process.stderr.write(NO_CORRECTION_NOTE);
+  else if (endedBackoffs === 0 && options.dryRun !== true && keysIn(words).length > 0)
+    process.stderr.write(NO_INCIDENT_NOTE);
 }
 
 function ofFailedJobs(found: readonly Incident[]): Narrowed<Incident> {
@@ -137,7 +146,8 @@ async function selectionOfIncidents(
   const path = '/incidents/search';
   const keys = keysIn(words);
   const [key] = keys;
-  if (key === undefined) return { path, filter: selectionOf(words, INCIDENT_TERMS) };
+  if (key === undefined)
+    return { path, filter: await checkedSelectionOf(words, INCIDENT_TERMS, 'process', rest) };
   if (keys.length > 1) {
     const incidents: Incident[] = [];
     for (const each of keys) {

@@ -1,7 +1,8 @@
 /** Tracks the migration conflicts that `--accept` names. They are still reported, but they do not stop the migration. */
-import type { MigrationConflict } from '@grevy/api';
+import type { MigrationConflict, TokenConflict } from '@grevy/api';
 import { conflictsOf } from '@grevy/api/migration-conflicts';
-import type { Findings } from './migration-report.js';
+import { rejectingIdsOf } from '@grevy/protocol/migration-conflicts';
+import type { DryRun, Findings } from './migration-report.js';
 
 export class AcceptedConflicts {
   readonly #ids: ReadonlySet<string>;
@@ -12,6 +13,21 @@ export class AcceptedConflicts {
 
   openIn(findings: Findings): readonly MigrationConflict[] {
     return conflictsOf(findings).filter(({ id }) => !this.#ids.has(id));
+  }
+
+  /** Returns the conflicts for which the server rejects an instance, also without `--strict`. */
+  rejectingIn({ tokenConflicts }: Findings): readonly TokenConflict[] {
+    return tokenConflicts.filter((conflict) => rejectingIdsOf([conflict], [...this.#ids]).length > 0);
+  }
+
+  /** Returns the advice on the conflicts that reject instances, if there are any. */
+  adviceOn({ tokenConflicts }: Findings): readonly string[] {
+    const ids = rejectingIdsOf(tokenConflicts, [...this.#ids]);
+    return ids.length === 0
+      ? []
+      : [
+          `Instances with these conflicts stay on their version. To migrate them anyway, add --accept ${ids.join(',')}`,
+        ];
   }
 
   /** Returns all conflicts for the JSON output, each with a flag that says whether it is accepted. */
@@ -26,10 +42,11 @@ export class AcceptedConflicts {
 
   /**
    * Returns the accepted IDs that match no conflict. They are not an error, because a repeated command finds fewer conflicts than
-   * the first run.
+   * the first run. If one of the `selected` instances was not fully checked, any ID may match there, so none is returned.
    */
-  unmatchedIn(findings: Findings): readonly string[] {
-    const found = idsIn(findings);
+  unmatchedIn(dryRun: DryRun, selected: number): readonly string[] {
+    if (dryRun.fingerprints.size < selected || dryRun.instancesWithUncheckedVariables > 0) return [];
+    const found = idsIn(dryRun);
     return [...this.#ids].filter((id) => !found.has(id));
   }
 }

@@ -5,16 +5,14 @@
  * Invariant: only the counted rows are changed. Rows that begin to match in the meantime are left alone.
  */
 import { setTimeout as delay } from 'node:timers/promises';
-import type { SearchPage } from '@grevy/api';
 import type { Filter } from '@grevy/api/search';
-import { groupBy } from '@grevy/protocol/group-by';
 import { RestFailure, type RestClient } from '../../rest/rest-client.js';
+import { searchRows } from '../../rest/search-rows.js';
 import {
   BUSY_PAUSE_MS,
   CHANGES_IN_FLIGHT,
   DEFAULT_LISTED_ROWS,
   MAX_BUSY_RESPONSES,
-  MAX_LISTED_ROWS,
   MAX_SELECTED_ROWS,
 } from '../../limits.js';
 import { confirm } from '../../terminal/confirm.js';
@@ -181,20 +179,12 @@ export async function selectedRows<Row extends object>(
   { path, filter, keyField, noun }: Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'noun'>,
 ): Promise<readonly Row[]> {
   const rows: Row[] = [];
-  const sort = [{ field: keyField }];
-  let after: string | undefined;
-  for (;;) {
-    const page = { limit: MAX_LISTED_ROWS, ...(after === undefined ? {} : { after }) };
-    const found = await rest.send<SearchPage<Row>>('POST', path, { filter, sort, page });
-    rows.push(...found.items);
-    if (rows.length > MAX_SELECTED_ROWS) {
+  for await (const row of searchRows<Row>(rest, path, { filter, sort: [{ field: keyField }] }))
+    if (rows.push(row) > MAX_SELECTED_ROWS)
       throw new UsageFailure(
         `The search finds more than ${counted(MAX_SELECTED_ROWS, noun)} (MAX_SELECTED_ROWS); narrow it and do one part after the other`,
       );
-    }
-    if (found.items.length < MAX_LISTED_ROWS || found.page.endCursor === null) return rows;
-    after = found.page.endCursor;
-  }
+  return rows;
 }
 
 /** Sends a request for each row, a few at a time, and shows the progress. */
@@ -207,7 +197,7 @@ export async function sendAll<Row extends object>(
 ): Promise<{ readonly failed: readonly Failed[]; readonly unchanged: number }> {
   const progress = new ProgressLine(options.json !== true);
   const failed: Failed[] = [];
-  const waiting = groupBy(rows, groupOf).values();
+  const waiting = Map.groupBy(rows, groupOf).values();
   let ended = 0;
   let unchanged = 0;
   const work = async (): Promise<void> => {

@@ -1,4 +1,5 @@
 /** `grevy create ID`: starts a process instance, and waits for its result if asked to. */
+import { valuesOf } from '@grevy/api/search';
 import type { GrevyClient } from '@grevy/client';
 import { IDEMPOTENCY_KEY_RULE, isIdempotencyKey, isRepetition } from '@grevy/protocol/idempotency-header';
 import type { RestClient } from '../../rest/rest-client.js';
@@ -49,7 +50,7 @@ export async function create(process: string, flags: FlagValues, options: Create
       ? { processDefinitionKey: keyArgument(process) }
       : { bpmnProcessId: process, version }),
     variables,
-    tags: listOf(options.tags),
+    tags: valuesOf(options.tags ?? ''),
     idempotencyKey,
     ...(businessId === undefined ? {} : { businessId }),
   };
@@ -91,7 +92,7 @@ async function createWithResult(
       'Waiting for the result',
       client.createProcessInstanceWithResult({
         ...request,
-        fetchVariables: listOf(options.fetchVariables),
+        fetchVariables: valuesOf(options.fetchVariables ?? ''),
       }),
     )
     .catch((error: unknown) => explained(error, request, startedMs, connectRest));
@@ -122,13 +123,6 @@ async function explained(
   });
   const seconds = Math.round((Date.now() - startedMs) / 1_000);
   throw new NoResult(`No result within ${seconds} s (--request-timeout). ${explanation}`);
-}
-
-function listOf(commaSeparated = ''): readonly string[] {
-  return commaSeparated
-    .split(',')
-    .map((item) => item.trim())
-    .filter((item) => item !== '');
 }
 
 function versionOf(text: string | undefined): number {

@@ -1,34 +1,24 @@
 /**
  * Selects the process instances that a command changes. They are the ones that `grevy instances` lists for the same search terms.
  */
-import { isDeepStrictEqual } from 'node:util';
-import type { ProcessInstance, SearchPage } from '@grevy/api';
-import { type Filter, filterOf, INSTANCE_TERMS, lineOf, selectionOf, termsOf } from '@grevy/api/search';
+import type { ProcessInstance } from '@grevy/api';
+import { type Filter, INSTANCE_TERMS } from '@grevy/api/search';
 import type { RestClient } from '../../rest/rest-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { keysIn } from '../../terminal/key-argument.js';
-import { formatTotal } from '../listing.js';
+import { checkedSelectionOf } from '../bare-words.js';
 import { selectedRows } from './batch-operation.js';
 
 /**
  * Builds the filter for the search terms. A word without a prefix is always read as a process ID. Otherwise a mistyped ID could
  * select the instances that happen to contain that word as a value.
- * @throws SearchError, or CommandFailure if the word matches instances only as a value
+ * @throws SearchError, or CommandFailure if a word or a key in a list names nothing
  */
-export async function selectInstances(words: readonly string[], rest: RestClient): Promise<Filter> {
-  const listed = selectionOf(words, INSTANCE_TERMS);
+export function selectInstances(words: readonly string[], rest: RestClient): Promise<Filter> {
   const keys = keysIn(words);
-  if (keys.length > 1) return listedInstances(keys, rest);
-  const ofProcess = filterOf(words, { ...INSTANCE_TERMS, ofWord: 'process' });
-  if (isDeepStrictEqual(listed, ofProcess)) return listed;
-  const search = (filter: Filter) =>
-    rest.send<SearchPage<unknown>>('POST', '/process-instances/search', { filter, page: { limit: 1 } });
-  const found = await search(listed);
-  if (found.items.length === 0 || (await search(ofProcess)).items.length > 0) return ofProcess;
-  throw new CommandFailure(
-    `Nothing was changed: a word on its own must be the ID of a process. That leaves out the instances that have it as a value (${formatTotal(found)}).\n` +
-      `To select them, write ${lineOf(words.flatMap((word) => termsOf(word, INSTANCE_TERMS)))}`,
-  );
+  return keys.length > 1
+    ? listedInstances(keys, rest)
+    : checkedSelectionOf(words, INSTANCE_TERMS, 'process', rest);
 }
 
 /**
@@ -47,6 +37,6 @@ async function listedInstances(keys: readonly string[], rest: RestClient): Promi
   const unknown = keys.filter((key) => !known.has(key));
   if (unknown.length === 0) return filter;
   throw new CommandFailure(
-    `Nothing was changed: no process instance has the key ${unknown.join(' or ')}.\nTo skip unknown keys, write key:${keys.join(',')}`,
+    `Nothing was changed: no process instance has the key ${unknown.join(' or ')}, or you may not see it.\nTo skip unknown keys, write key:${keys.join(',')}`,
   );
 }

@@ -43,6 +43,8 @@ interface InstanceOptions extends OutputOptions {
 }
 
 interface InstanceView extends Partial<RestartLinks> {
+  /** Why the restarts are unknown. Their search needs every partition. */
+  readonly restartsError?: string;
   readonly instance: ProcessInstance;
   readonly waitsFor: readonly WaitState[];
   readonly hold?: HoldPurpose | undefined;
@@ -50,13 +52,11 @@ interface InstanceView extends Partial<RestartLinks> {
   readonly variables: readonly Variable[];
   /** The incidents of the instance and of the instances that it has called. */
   readonly incidents: readonly Incident[];
-  readonly events: InstanceEvents | UnavailableEvents;
+  readonly events: InstanceEvents | Unavailable;
 }
 
-/**
- * The error that takes the place of an instance's events if an older server cannot list them. The other details are still shown.
- */
-interface UnavailableEvents {
+/** The error that takes the place of a part that the server cannot read, so that an outage does not hide the other parts. */
+interface Unavailable {
   readonly error: string;
 }
 
@@ -89,26 +89,24 @@ async function viewOf(key: string, rest: RestClient, wanted: WantedEvents): Prom
     rest.send<Items<WaitState> & Pick<InstanceView, 'hold'>>('GET', `/grevy${path}/waiting-reasons`),
     searchVariables({ processInstanceKey: key }, rest),
     rest.send<SearchPage<Incident>>('POST', `${path}/incidents/search`, { filter: { state: 'ACTIVE' } }),
-    // The request for restart links may fail, because an older server does not support restarts.
-    rest.send<RestartLinks>('GET', `/grevy${path}/restart`).catch((error: unknown) => {
-      if (error instanceof RestFailure) return {};
-      throw error;
-    }),
+    rest.send<RestartLinks>('GET', `/grevy${path}/restart`).catch(unavailable),
   ]);
   // The events are read last, so that the events of an ended instance include its end.
-  const events = await latestEvents(key, wanted, rest).catch((error: unknown) => {
-    if (error instanceof RestFailure) return { error: error.message };
-    throw error;
-  });
+  const events = await latestEvents(key, wanted, rest).catch(unavailable);
   return {
     instance,
-    ...links,
+    ...('error' in links ? { restartsError: links.error } : links),
     waitsFor: waiting.items,
     hold: waiting.hold,
     variables: variables.items,
     incidents: incidents.items,
     events,
   };
+}
+
+function unavailable(error: unknown): Unavailable {
+  if (error instanceof RestFailure) return { error: error.message };
+  throw error;
 }
 
 function searchVariables(filter: object, rest: RestClient): Promise<SearchPage<Variable>> {
@@ -152,11 +150,6 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
   const { processInstanceKey: key, parentProcessInstanceKey: parent, endDate } = instance;
   const { processDefinitionVersionTag: versionTag, businessId, tags } = instance;
   const context = await waitContextOf(waitsFor, rest);
-  // An older server cannot report the messages that almost matched a subscription, so the rest of the view is shown without them.
-  const messages = waitsFor.some(({ reason }) => reason.kind === 'MESSAGE')
-    ? await searchMessages(rest, { processInstanceKey: key }).catch(() => undefined)
-    : undefined;
-  const open = messages?.subscriptions.filter(({ closeDate }) => closeDate === null) ?? [];
   const width = lineWidth();
   const elsewhere = incidents.filter(({ processInstanceKey }) => processInstanceKey !== key);
   const traced = incidents.find(({ errorMessage }) => linesOf(errorMessage).length > 1);
@@ -176,6 +169,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       ...(view.restartedFrom ? [`Restarted from: ${view.restartedFrom}`] : []),
       ...(view.restartedAs ? [`Restarted as: ${view.restartedAs}`] : []),
     ]),
+    view.restartsError === undefined ? '' : `The server cannot list the restarts: ${view.restartsError}`,
     'error' in events
       ? `The server cannot list the events: ${events.error}`
       : formatEvents(key, events, width),
@@ -187,7 +181,7 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
       waitsFor,
       Infinity,
     ),
-    formatNearMisses(open.flatMap(({ nearMisses }) => nearMisses)),
+    waitsFor.some(({ reason }) => reason.kind === 'MESSAGE') ? await nearMissesOf(key, rest) : '',
     tableText(
       [
         { title: 'INCIDENT', cell: (row) => row.incidentKey },
@@ -204,6 +198,14 @@ async function formatView(view: InstanceView, rest: RestClient): Promise<string>
     incidents.length === 0 ? '' : `When the cause is fixed: grevy ${remedy} ${key}`,
   ];
   return sections.filter((section) => section !== '').join('\n\n');
+}
+
+async function nearMissesOf(processInstanceKey: string, rest: RestClient): Promise<string> {
+  const found = await searchMessages(rest, { processInstanceKey }).catch(unavailable);
+  if ('error' in found) return `The server cannot list the messages that almost matched: ${found.error}`;
+  return formatNearMisses(
+    found.subscriptions.flatMap((each) => (each.closeDate === null ? each.nearMisses : [])),
+  );
 }
 
 function outcomeLines(key: string, events: InstanceView['events']): readonly string[] {

@@ -48,10 +48,10 @@ interface InstancesOptions extends ListingOptions {
   readonly columns?: string;
 }
 
-/** A page of Grevy's own search for process instances. An older server omits `valueSearch` and `variables`. */
+/** A page of Grevy's own search for process instances. */
 type CasePage = SearchPage<ListedInstance> & {
   readonly caseSearch: CaseSearch | null;
-  readonly valueSearch?: ValueSearch | null;
+  readonly valueSearch: ValueSearch | null;
   readonly variables?: readonly ListedVariable[];
 };
 
@@ -115,10 +115,7 @@ export async function instances(
   noteReach(cases);
 }
 
-/**
- * Reads the outcome (the end event reached) of each completed instance. This needs Grevy's own instance search, so the result is
- * empty if an older server lacks that search.
- */
+/** Reads the outcome (the end event reached) of each completed instance, which only Grevy's own instance search has. */
 async function outcomesOf(
   rows: readonly ProcessInstance[],
   rest: RestClient,
@@ -126,10 +123,7 @@ async function outcomesOf(
   const keys = rows.filter(({ state }) => state === 'COMPLETED').map((row) => row.processInstanceKey);
   if (keys.length === 0) return [];
   const request = { filter: { processInstanceKey: { $in: keys } }, page: { limit: keys.length } };
-  const found = await rest
-    .send<CasePage>('POST', '/grevy/process-instances/search', request)
-    .catch(() => undefined);
-  return found?.items ?? [];
+  return (await rest.send<CasePage>('POST', '/grevy/process-instances/search', request)).items;
 }
 
 function outcomeColumn(listed: readonly ListedInstance[]): Column<ProcessInstance> {
@@ -167,7 +161,7 @@ function columnsOf(
 
 function noteReach({ caseSearch, valueSearch }: CasePage): void {
   const isComplete = caseSearch?.isComplete !== false;
-  if (valueSearch === undefined || valueSearch === null) {
+  if (!valueSearch) {
     if (!isComplete) note(`Only the newest instances were searched. ${NARROW_IT}`);
     return;
   }

@@ -6,14 +6,16 @@ import {
   type ProcessDefinition,
   type ProcessInstance,
   type SearchPage,
+  type TokenConflict,
 } from '@grevy/api';
 import { commandToModify } from '@grevy/api/migration-words';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';
+import { isHarmfulId } from '@grevy/protocol/migration-conflicts';
 import type { RestClient } from '../../rest/rest-client.js';
 import { asksOnTerminal, confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
-import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
+import { CommandFailure, OldServerFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatText } from '../../terminal/format-text.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
@@ -32,7 +34,7 @@ import {
   type Selection,
 } from './migration-report.js';
 import { dryRunWithRemedies, migrateInstance, type Plan } from './migration-requests.js';
-import { migrateAsChecked, refusalOf } from './strict-migration.js';
+import { migrateAsChecked, refusalOf, WHY_UNCHECKED } from './strict-migration.js';
 
 interface MigrateOptions extends BatchOptions {
   /** The target of the migration: `VERSION`, `PROCESS`, `PROCESS:VERSION`, or the key of a process definition. */
@@ -70,10 +72,14 @@ export async function migrate(
   const source = await sourceOf(running, rest);
   const target = await targetOf(source, options.to, rest);
   const remedies = remediesOf(options);
+  const acceptedIds = idsOf(options.accept ?? []);
+  // The server checks only the harmful conflicts. A server of 1.7 does not know the field, so it is sent only if it is needed.
+  const acceptedConflictIds = acceptedIds.filter(isHarmfulId);
   const plan: Plan = {
     targetProcessDefinitionKey: target.processDefinitionKey,
     mappingInstructions,
     ...remedies,
+    ...(acceptedConflictIds.length > 0 && { acceptedConflictIds }),
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
@@ -88,21 +94,26 @@ export async function migrate(
     : selectionFor(isCertain ? words : migratedWords(words, target, mappingInstructions), target);
 
   const { contract } = options;
-  const accepted = new AcceptedConflicts(idsOf(options.accept ?? []));
+  const accepted = new AcceptedConflicts(acceptedIds);
   let unmatchedIds: readonly string[] = [];
   let checked: DryRun | undefined;
   const results: (MigrationResult | undefined)[] = [];
-  let findings: Findings | undefined;
   const check = async (rows: readonly ProcessInstance[]): Promise<DryRun> => {
     if (checked !== undefined) return checked;
     checked = await dryRunWithRemedies(rows, plan, rest, { contract, showsProgress: options.json !== true });
-    unmatchedIds = accepted.unmatchedIn(checked);
-    for (const id of options.json === true ? [] : unmatchedIds)
-      process.stderr.write(`${formatText(`note: --accept ${id} matches no finding.`)}\n`);
+    unmatchedIds = accepted.unmatchedIn(checked, rows.length);
+    const notes = unmatchedIds.map((id) => `--accept ${id} matches no finding.`);
+    if (checked.checked < rows.length)
+      notes.push(`${counted(rows.length - checked.checked, NOUN)} could not be checked. ${WHY_UNCHECKED}`);
+    for (const note of options.json === true ? [] : notes)
+      process.stderr.write(`${formatText(`note: ${note}`)}\n`);
     const refusal = options.strict === true ? refusalOf(checked, accepted) : undefined;
     if (options.dryRun === true || refusal !== undefined) {
       const { fingerprints: _, ...fields } = checked;
-      const text = [formatDryRun(checked, destination, before), ...accepted.linesOn(checked)].join('\n');
+      const advice = refusal === undefined ? accepted.adviceOn(checked) : [];
+      const text = [formatDryRun(checked, destination, before), ...accepted.linesOn(checked), ...advice].join(
+        '\n',
+      );
       printResult(options, text, { ...plan, ...fields, conflicts: accepted.marked(checked), unmatchedIds });
     }
     if (refusal !== undefined) throw new CommandFailure(refusal);
@@ -123,20 +134,26 @@ export async function migrate(
       preview: async (rows) => {
         await check(rows);
       },
-      warnings: async (rows) => formatFindings(await check(rows), before),
+      warnings: async (rows) => [
+        ...formatFindings(await check(rows), before),
+        ...accepted.adviceOn(await check(rows)),
+      ],
       prepare: async (rows) => {
         // A failed check must not stop a script that did not ask for a check. The affected instances are reported as unchecked.
         const found = await check(rows).catch((error: unknown) => {
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
         if (found === undefined || accepted.openIn(found).length === 0) return;
+        // A server of 1.7 reports harmful conflicts, but would migrate the instances all the same.
+        if (accepted.rejectingIn(found).length > 0 && found.migratable === found.checked)
+          throw new OldServerFailure();
         // Warn about missing variables before migrating. A worker can activate a recreated job at once, so the final report would
         // be too late.
         const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;
         if (readsInputs && options.json !== true && !asksOnTerminal(options))
           for (const line of formatMissingVariables(found.missingVariables, before))
             process.stderr.write(`${formatText(line)}\n`);
-        if (!isCertain) return;
+        if (!isCertain || found.migratable === 0) return;
         const question = `Migrate ${counted(rows.length, NOUN)} ${destination}`;
         await confirmOnTerminal([...formatFindings(found, before), question].join('\n'), options);
       },
@@ -151,33 +168,36 @@ export async function migrate(
         // dry run before it is migrated.
         const unchecked =
           options.strict === true ? 0 : Math.max(0, results.length - (checked?.migratable ?? 0));
-        findings = findingsOf(results, checked, unchecked);
+        const findings = findingsOf(
+          results,
+          checked,
+          unchecked,
+          checked ? accepted.rejectingIn(checked) : [],
+        );
         const found = Object.entries({
           ...findings,
           conflicts: accepted.marked(findings),
           unmatchedIds,
         }).filter(([, each]) => (Array.isArray(each) ? each.length : each) !== 0);
         return {
-          lines: [...formatFindings(findings, after), ...accepted.linesOn(findings)],
+          lines: [
+            ...formatFindings(findings, after),
+            ...accepted.linesOn(findings),
+            ...accepted.adviceOn(findings),
+          ],
           fields: Object.fromEntries(found),
         };
       },
     },
     options,
   );
-  // The server normally refuses to migrate an instance that has changed since the dry run. An older server returns no
-  // fingerprints for that check, so conflicts may have arisen unnoticed.
-  if (options.strict === true && findings !== undefined && accepted.openIn(findings).length > 0)
-    throw new CommandFailure(
-      'Some instances have moved on since the check, and were migrated with the conflicts above.',
-    );
 }
 
 function idsOf(flags: readonly string[]): readonly string[] {
   return flags.flatMap((each) => each.split(',')).map((id) => id.trim());
 }
 
-/** Returns only the remedy fields that the user has requested, because an older server does not know all of them. */
+/** Returns only the remedy fields that the user has requested. */
 function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: MigrateOptions): Partial<Plan> {
   return {
     ...(resubscribe && { resubscribeElementIds: idsOf(resubscribe) }),
@@ -192,20 +212,20 @@ function remediesOf({ resubscribe, recreateJob, replaceForm, updateTask }: Migra
  * old version. The dry run shows the missing variables, and the forms and called processes that stay on old versions.
  * @param results one result for each migrated instance
  * @param unchecked the number of migrated instances that the dry run did not cover
+ * @param rejecting the conflicts of the instances that were not migrated
  */
 function findingsOf(
   results: readonly (MigrationResult | undefined)[],
   checked: DryRun | undefined,
   unchecked: number,
+  rejecting: readonly TokenConflict[],
 ): Findings {
   return {
-    ...groupedByChange(results.flatMap((each) => each ?? [])),
+    ...groupedByChange([...results.flatMap((each) => each ?? []), { tokenConflicts: rejecting }]),
     repairCommands: results.flatMap((each) => {
       const [conflict] = each?.tokenConflicts ?? [];
       return (conflict && commandToModify(conflict, conflict.processInstanceKeys[0] ?? '')) ?? [];
     }),
-    partlyComparedInstances: checked?.partlyComparedInstances ?? 0,
-    instancesWithUncheckedTokens: checked?.instancesWithUncheckedTokens ?? 0,
     ...groupedByVariable([checked ?? {}, { instancesWithUncheckedVariables: unchecked }]),
     ...(checked?.missingAfterRemedies && { missingAfterRemedies: checked.missingAfterRemedies }),
   };
@@ -256,7 +276,7 @@ async function targetOf(
   const [target] = items;
   if (target !== undefined) return target;
   throw new CommandFailure(
-    `There is no version "${to ?? 'latest'}" to migrate to. "grevy processes ${source.processDefinitionId}" lists the versions.`,
+    `There is no version "${to ?? 'latest'}" to migrate to, or you may not see it. "grevy processes ${source.processDefinitionId}" lists the versions.`,
   );
 }
 

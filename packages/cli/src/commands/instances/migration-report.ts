@@ -13,7 +13,6 @@ import {
   conflictsOf,
   idOfModel,
   idOfProperty,
-  idOfTokenConflict,
   idOfVariable,
   uncheckedParts,
 } from '@grevy/api/migration-conflicts';
@@ -25,6 +24,7 @@ import {
   formatKeptProperty,
   formatMissingVariable,
   formatTokenConflict,
+  isOfCompensation,
   isOption,
   keptModelAdvice,
   listedProperties,
@@ -37,6 +37,7 @@ import {
   TOKEN_CONFLICT_ADVICE,
 } from '@grevy/api/migration-words';
 import { MIGRATION_REMEDIES } from '@grevy/protocol';
+import { idOfTokenConflict } from '@grevy/protocol/migration-conflicts';
 import { counted } from '../../terminal/counted.js';
 import { formatText } from '../../terminal/format-text.js';
 
@@ -112,6 +113,7 @@ export function formatFindings(findings: Findings, selection: Selection): readon
   const properties = listedProperties(findings);
   return [
     ...formatTokenConflicts(findings),
+    ...formatCompensations(findings),
     ...formatImmediateEvents(findings),
     ...formatKeptModels(findings),
     ...MIGRATION_REMEDIES.flatMap((remedy) => [
@@ -133,11 +135,19 @@ export function formatFindings(findings: Findings, selection: Selection): readon
   ].map(formatText);
 }
 
-function formatTokenConflicts({ tokenConflicts: conflicts, repairCommands }: Findings): readonly string[] {
+function lineOf(conflict: TokenConflict): string {
+  return groupLine(conflict, formatTokenConflict(conflict), idOfTokenConflict(conflict));
+}
+
+function formatCompensations({ tokenConflicts }: Findings): readonly string[] {
+  const lines = tokenConflicts.filter(isOfCompensation).map(lineOf);
+  return lines.length === 0 ? [] : ['Warning: some completed steps would not be compensated:', ...lines];
+}
+
+function formatTokenConflicts({ tokenConflicts, repairCommands }: Findings): readonly string[] {
+  const conflicts = tokenConflicts.filter((conflict) => !isOfCompensation(conflict));
   if (conflicts.length === 0) return [];
   const heading = 'Warning: the tokens of some instances do not fit the target:';
-  const lineOf = (conflict: TokenConflict) =>
-    groupLine(conflict, formatTokenConflict(conflict), idOfTokenConflict(conflict));
   if (repairCommands !== undefined) {
     const commands = repairCommands.map((command) => `  ${command}`);
     return [

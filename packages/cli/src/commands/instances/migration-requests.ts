@@ -9,7 +9,6 @@ import {
   type ProcessInstance,
 } from '@grevy/api';
 import { REMEDY_OPTIONS } from '@grevy/api/migration-words';
-import { messageOf } from '@grevy/protocol/message-of';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../../limits.js';
 import { runningServerAt } from '../../release/rest-server.js';
 import type { RestClient } from '../../rest/rest-client.js';
@@ -24,6 +23,7 @@ export interface Plan {
   readonly recreateJobElementIds?: readonly string[];
   readonly replaceFormElementIds?: readonly string[];
   readonly updateTaskElementIds?: readonly string[];
+  readonly acceptedConflictIds?: readonly string[];
 }
 
 export interface DryRunOptions {
@@ -80,7 +80,7 @@ async function dryRun(
   progress: ProgressLine,
 ): Promise<DryRun> {
   const rejections: MigrationRejection[] = [];
-  const results: Partial<MigrationDryRun>[] = [];
+  const results: MigrationDryRun[] = [];
   let checked = 0;
   let migratable = 0;
   try {
@@ -89,19 +89,15 @@ async function dryRun(
         .slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST)
         .map((row) => row.processInstanceKey);
       const request = { ...plan, filter: { processInstanceKey: { $in: keys } } };
-      const part = await rest.send<
-        Pick<MigrationDryRun, 'checked' | 'migratable' | 'rejections'> & Partial<MigrationDryRun>
-      >('POST', '/grevy/process-instances/migration-dry-run', request);
+      const part = await rest.send<MigrationDryRun>(
+        'POST',
+        '/grevy/process-instances/migration-dry-run',
+        request,
+      );
       checked += part.checked;
       migratable += part.migratable;
       rejections.push(...part.rejections);
-      // An older server omits these two counts, because it lacks the checks: Grevy 1.4 compares only events and job types, and
-      // 1.5 does not check tokens. So the counts default to all migratable instances.
-      results.push({
-        partlyComparedInstances: part.migratable,
-        instancesWithUncheckedTokens: part.migratable,
-        ...part,
-      });
+      results.push(part);
       progress.show(`${checked} of ${rows.length} checked`);
     }
   } finally {
@@ -114,27 +110,21 @@ async function dryRun(
     ...groupedByChange(results),
     ...groupedByVariable(results),
     fingerprints: new Map(
-      results.flatMap(({ fingerprints = [] }) =>
+      results.flatMap(({ fingerprints }) =>
         fingerprints.map((each) => [each.processInstanceKey, each.fingerprint]),
       ),
     ),
   };
 }
 
-/**
- * Migrates one instance. The request always has the field `recreateJobElementIds`, even if it is empty, because the server
- * reports all findings only if that field is present. If an older server rejects the field, the request is repeated without it.
- */
-export async function migrateInstance(
+/** Migrates one instance. A gateway of 1.7 reports all findings only if the request has the field `recreateJobElementIds`. */
+export function migrateInstance(
   key: string,
   plan: Plan & { readonly fingerprint?: string },
   rest: RestClient,
 ): Promise<MigrationResult | undefined> {
-  const path = `/grevy/process-instances/${key}/migration`;
-  try {
-    return await rest.send('POST', path, { recreateJobElementIds: [], ...plan });
-  } catch (error) {
-    if (!messageOf(error).includes('recreateJobElementIds')) throw error;
-    return rest.send('POST', path, plan);
-  }
+  return rest.send('POST', `/grevy/process-instances/${key}/migration`, {
+    recreateJobElementIds: [],
+    ...plan,
+  });
 }

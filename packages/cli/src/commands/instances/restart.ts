@@ -9,7 +9,6 @@ import type {
   RestartRefusal,
   RestartResult,
 } from '@grevy/api';
-import { groupBy } from '@grevy/protocol/group-by';
 import { DEFAULT_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
 import { counted } from '../../terminal/counted.js';
@@ -37,7 +36,6 @@ export async function restart(
   const isSearch = keys.length === 0;
   const isFromBeginning = options.fromBeginning === true;
   const body = {
-    // This field is always sent. Without it, a server of version 1.6 would restart a completed instance from the beginning.
     from: isFromBeginning ? 'BEGINNING' : 'CANCELLATION',
     rerunElementIds: options.rerun ?? [],
     ...(options.acceptLostCompensation === true && { acceptLostCompensation: true }),
@@ -166,7 +164,7 @@ function formatPlans(
   plans: readonly Pick<RestartPreview, 'sourceProcessInstanceKey' | 'elementIds' | 'differences'>[],
 ): readonly string[] {
   const section = (title: string, lines: readonly { message: string; key?: string | false }[]) => {
-    const items = [...groupBy(lines, ({ message }) => message)].map(([message, same]) => {
+    const items = [...Map.groupBy(lines, ({ message }) => message)].map(([message, same]) => {
       const keys = same.flatMap(({ key }) => key || []);
       const named = keys.length === 0 || keys.length === plans.length ? '' : ` (${formatKeys(keys)})`;
       return `  ${plans.length === 1 ? '' : `${same.length} × `}${message}${named}`;

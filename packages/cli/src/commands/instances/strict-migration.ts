@@ -3,7 +3,6 @@
  * engine enforces this by comparing the instance with a fingerprint that the dry run has returned.
  */
 import type { MigrationResult, ProcessInstance } from '@grevy/api';
-import { MOVED_SINCE_DRY_RUN } from '@grevy/protocol';
 import { MAX_STRICT_RECHECKS } from '../../limits.js';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import type { AcceptedConflicts } from './accepted-conflicts.js';
@@ -16,6 +15,10 @@ interface StrictMigration {
   readonly contract: string | undefined;
   readonly accepted: AcceptedConflicts;
 }
+
+/** The server leaves an instance out of a dry run for either reason, and does not say which. */
+export const WHY_UNCHECKED =
+  'The instance has ended since it was selected, or you lack the permission UPDATE_PROCESS_INSTANCE for it.';
 
 /** Returns the reason why the strict migration must not begin, or undefined if it may begin. */
 export function refusalOf(dryRun: DryRun, accepted: AcceptedConflicts): string | undefined {
@@ -40,14 +43,10 @@ export async function migrateAsChecked(
   let dryRun = first;
   for (let rechecks = 0; ; rechecks++) {
     const fingerprint = dryRun.fingerprints.get(key);
-    // An older server returns no fingerprint, and so cannot detect that the instance has changed since the dry run. The dry run
-    // has then passed only because the user has accepted that risk. So migrate without a fingerprint.
-    if (fingerprint === undefined && dryRun.instancesWithUncheckedTokens > 0)
-      return migrateInstance(key, plan, rest);
     try {
       if (fingerprint !== undefined) return await migrateInstance(key, { ...plan, fingerprint }, rest);
     } catch (error) {
-      if (!(error instanceof RestFailure) || !error.message.includes(MOVED_SINCE_DRY_RUN)) throw error;
+      if (!(error instanceof RestFailure) || error.errorReason?.kind !== 'MOVED_SINCE_DRY_RUN') throw error;
     }
     if (rechecks === MAX_STRICT_RECHECKS)
       throw staysBehind('The instance moves on faster than it can be checked. Suspend it, or try again.');
@@ -62,7 +61,7 @@ export async function migrateAsChecked(
 async function checkAgain(key: string, { plan, rest, contract, accepted }: StrictMigration): Promise<DryRun> {
   const row = await rest.send<ProcessInstance>('GET', `/process-instances/${key}`);
   const dryRun = await dryRunWithRemedies([row], plan, rest, { contract, showsProgress: false });
-  if (dryRun.checked === 0) throw staysBehind('The instance has ended since the dry run.');
+  if (dryRun.checked === 0) throw staysBehind(WHY_UNCHECKED);
   const reasons = [
     ...dryRun.rejections.map(({ reason }) => reason),
     ...accepted.openIn(dryRun).map(({ id, message }) => `${message} [${id}]`),

@@ -2,8 +2,8 @@
 import { Option, type Command } from 'commander';
 import { restAction } from '../../rest/rest-action.js';
 
-export function jobCommands(program: Command): readonly Command[] {
-  const prioritize = program
+export function addJobCommands(program: Command): void {
+  program
     .command('prioritize')
     .summary('Change the priority of jobs')
     .description(
@@ -13,39 +13,34 @@ export function jobCommands(program: Command): readonly Command[] {
     .requiredOption('--to <priority>', 'the new priority; workers that poll get higher ones first')
     .option('--dry-run', 'only show what would be done')
     .option('--yes', 'do not ask for confirmation')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./jobs.js')).prioritize));
-  const endJob = program
+  program
     .command('end-job')
     .summary('Complete or fail a job in place of its worker')
     .description('Complete a job, fail it or throw an error for it, also if a worker has a lease on it')
-    .argument('<key>', 'key of the job')
+    .argument('<key>', 'key of the job, or of the incident of a failed job')
     .option('--variables <json>', 'its result: a JSON object, @FILE, or -')
     .option('--fail <message>', 'fail it without retries, which raises an incident')
     .addOption(new Option('--error <code>', 'throw a BPMN error').conflicts('fail'))
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./jobs.js')).endJob));
   const recovery = (name: string, action: 'retryNow' | 'release') =>
     program
       .command(name)
       .option('--process <id>', 'only the jobs of this process')
       .option('--tenant <id>', 'only the jobs of this tenant')
-      .option('--json', 'print JSON')
       .action(restAction(async () => (await import('./job-recovery.js'))[action]));
-  const retryNow = recovery('retry-now', 'retryNow')
+  recovery('retry-now', 'retryNow')
     .description('End the backoff of failed jobs')
     .argument('<type>', 'a job type, or the key of a job or an instance');
-  const release = recovery('release', 'release')
+  recovery('release', 'release')
     .summary('Release the jobs of a dead worker')
     .description('Make the jobs of a dead worker available again, without waiting for their timeout')
     .argument('<worker>', 'the name of the worker, as "grevy jobs" shows it')
     .option('--type <type>', 'only the jobs of this type')
     .option('--yes', 'do not ask for confirmation');
-  const secrets = program
+  program
     .command('secrets')
     .description('Show the secrets that models can refer to, without their values')
     .option('--tenant <id>', 'those of this tenant instead of the default one')
-    .option('--json', 'print JSON')
     .action(restAction(async () => (await import('./secrets.js')).secrets));
-  return [prioritize, endJob, retryNow, release, secrets];
 }

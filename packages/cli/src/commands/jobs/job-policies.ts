@@ -83,7 +83,7 @@ function suggestProcess({ processDefinitionId }: PolicyScope): (error: unknown) 
     if (
       error instanceof RestFailure &&
       processDefinitionId === null &&
-      error.message.includes('SUSPEND_PROCESS_INSTANCE')
+      error.errorReason?.kind === 'CHANGE_FORBIDDEN'
     )
       error.message +=
         '\nA whole job type needs this permission on all processes. Name your process with --process ID.';

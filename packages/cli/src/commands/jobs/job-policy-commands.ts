@@ -1,8 +1,7 @@
 /** Defines `grevy job-types` and the subcommands of `grevy job-policy`. */
 import type { Command } from 'commander';
-import { onRest, restAction } from '../../rest/rest-action.js';
+import { restAction } from '../../rest/rest-action.js';
 import { addServerFlags } from '../../terminal/help-layout.js';
-import type { ScopeOptions } from './job-policies.js';
 
 const CHANGES = [
   ['pause', 'Stop handing out jobs; the active ones can still finish'],
@@ -38,10 +37,9 @@ export function addJobPolicyCommands(program: Command): void {
     .option('--rate <number/duration>', 'activations in the whole cluster, such as 100/1m, or "none"')
     .action(restAction(async () => (await import('./job-policies.js')).setPolicy));
   for (const [change, description] of CHANGES) {
-    onScope(change, description).action(async (type: string, options: ScopeOptions, self: Command) => {
-      const command = await import('./job-policies.js');
-      await onRest(self, (rest) => command.changePolicy(change, type, rest, options));
-    });
+    onScope(change, description).action(
+      restAction(async () => (await import('./job-policies.js')).changePolicy.bind(null, change)),
+    );
   }
   for (const command of [types, ...group.commands]) addServerFlags(command.option('--json', 'print JSON'));
 }

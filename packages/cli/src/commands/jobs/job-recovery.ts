@@ -1,11 +1,14 @@
 /** `grevy retry-now` and `grevy release`, and the part of `grevy retry` that ends backoffs. */
-import type { RecoveredJobs } from '@grevy/api';
-import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import type { Items, JobPolicy, RecoveredJobs } from '@grevy/api';
+import { shellWord } from '@grevy/api/shell-word';
+import { type RestClient, RestFailure, undefinedIfRejected } from '../../rest/rest-client.js';
 import { confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
-import { isInt64, keysIn } from '../../terminal/key-argument.js';
+import { CommandFailure } from '../../terminal/failure.js';
+import { keysIn } from '../../terminal/key-argument.js';
 import { type OutputOptions, printResult } from '../../terminal/output.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
+import { hasMatch } from '../bare-words.js';
 import { entityOf } from '../entity.js';
 
 interface RecoveryOptions extends OutputOptions {
@@ -17,14 +20,38 @@ interface RecoveryOptions extends OutputOptions {
 
 const RETRY_PATH = '/grevy/jobs/retry-now';
 
-export async function retryNow(typeOrKey: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
-  const keys = keysIn([typeOrKey]);
-  let count = 0;
-  for (const word of keys.length > 1 ? keys : [typeOrKey]) {
-    const jobs = (await jobsOfKey(word, rest)) ?? { jobType: word };
-    count += (await rest.send<RecoveredJobs>('POST', RETRY_PATH, { ...filterOf(options), ...jobs })).count;
+/** Marks a word as a job type that need not be looked up, as in the search terms of `grevy prioritize`. */
+const TYPE_PREFIX = 'type:';
+
+export async function retryNow(word: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
+  const retry = async (jobs: object) =>
+    (await rest.send<RecoveredJobs>('POST', RETRY_PATH, { ...filterOf(options), ...jobs })).count;
+  const keys = keysIn([word]);
+  const isMarked = word.startsWith(TYPE_PREFIX);
+  let count =
+    keys.length > 0 ? 0 : await retry({ jobType: isMarked ? word.slice(TYPE_PREFIX.length) : word });
+  for (const key of keys) {
+    const isInstance =
+      (await entityOf(key, rest).catch(undefinedIfRejected(403)))?.kind === 'process-instances';
+    // A user may be permitted to update what they cannot look up, so any other key is tried as both kinds.
+    const ofJob = isInstance ? undefined : await retry({ jobKey: key }).catch(undefinedIfRejected(404));
+    count += ofJob ?? (await retry({ processInstanceKey: key }));
   }
+  if (count === 0 && keys.length === 0 && !isMarked && !(await isKnownType(word, rest)))
+    throw new CommandFailure(
+      `Nothing was changed: '${word}' is neither a key nor the type of a job that you may see.\n` +
+        `If the type is right, none of its jobs that you may update is backing off. To skip this check, write ${shellWord(TYPE_PREFIX + word)}`,
+    );
   printResult(options, formatEndedBackoffs(count), { count });
+}
+
+/** Whether a job or a policy has the type. A search that the user may not make finds nothing. */
+async function isKnownType(type: string, rest: RestClient): Promise<boolean> {
+  if ((await hasMatch(rest, '/jobs', { type }).catch(undefinedIfRejected(403))) === true) return true;
+  const policies = await rest
+    .send<Items<JobPolicy>>('GET', '/grevy/job-policies')
+    .catch(undefinedIfRejected(403));
+  return policies?.items.some(({ jobType }) => jobType === type) === true;
 }
 
 export async function release(worker: string, rest: RestClient, options: RecoveryOptions): Promise<void> {
@@ -40,16 +67,17 @@ export async function release(worker: string, rest: RestClient, options: Recover
 }
 
 /**
- * Ends the retry backoffs of the jobs that the key selects, and returns their number. If the server rejects the request, as an
- * older one does, this returns 0, so that `grevy retry` can still resolve incidents.
+ * Ends the retry backoffs of the jobs that the key selects, and returns their number. If the server rejects the request,
+ * this returns 0, so that `grevy retry` can still resolve incidents.
  */
 export async function endBackoffsOf(
   key: string,
   rest: RestClient,
   { dryRun }: BatchOptions,
 ): Promise<number> {
-  const jobs = await jobsOfKey(key, rest);
-  if (jobs === undefined) return 0;
+  const kind = (await entityOf(key, rest))?.kind;
+  if (kind !== 'jobs' && kind !== 'process-instances') return 0;
+  const jobs = kind === 'jobs' ? { jobKey: key } : { processInstanceKey: key };
   if (dryRun === true) {
     process.stderr.write('Jobs that are backing off would be retried too.\n');
     return 0;
@@ -65,13 +93,6 @@ export async function endBackoffsOf(
 
 export function formatEndedBackoffs(count: number): string {
   return `Ended the backoff of ${counted(count, 'job')}.`;
-}
-
-/** Returns a job filter if the word is the key of a job or of a process instance, and undefined otherwise. */
-async function jobsOfKey(word: string, rest: RestClient): Promise<object | undefined> {
-  const kind = isInt64(word) ? (await entityOf(word, rest))?.kind : undefined;
-  if (kind === 'jobs') return { jobKey: word };
-  return kind === 'process-instances' ? { processInstanceKey: word } : undefined;
 }
 
 function filterOf({ type, process, tenant }: RecoveryOptions): object {

@@ -13,10 +13,8 @@ import { printItems } from '../listing.js';
 export async function listJobTypes(rest: RestClient, options: OutputOptions): Promise<void> {
   const found = await rest.send<Items<JobType>>('GET', '/grevy/job-types');
   const problems = await listedProblems(rest, options);
-  // An older server lacks this endpoint. The workers are then taken from `/grevy/job-types`, which lists only the workers that
-  // are connected to the responding gateway.
-  const activity = await rest.send<Items<JobActivity>>('GET', '/grevy/job-activity').catch(() => undefined);
-  const workers = new Map(activity?.items.map((each) => [each.type, formatConnectedWorkers(each)]));
+  const activity = await rest.send<Items<JobActivity>>('GET', '/grevy/job-activity');
+  const workers = new Map(activity.items.map((each) => [each.type, formatConnectedWorkers(each)]));
   const columns: readonly Column<JobType>[] = [
     { title: 'TYPE', cell: (row) => row.type },
     { title: 'WAITING', cell: (row) => String(row.waiting) },

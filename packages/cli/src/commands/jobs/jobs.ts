@@ -1,16 +1,18 @@
 /** `grevy jobs`, `grevy prioritize` and `grevy end-job`: list and change the jobs that are waiting or activated. */
-import type { Job } from '@grevy/api';
-import { both, type Filter, filterOf, JOB_TERMS, OPEN_JOB_STATES, selectionOf } from '@grevy/api/search';
+import type { Incident, Job } from '@grevy/api';
+import { both, type Filter, filterOf, JOB_TERMS, OPEN_JOB_STATES } from '@grevy/api/search';
 import { summaryOf } from '@grevy/api/error-messages';
 import { formatProblemCounts, problemsOfJob } from '@grevy/api/job-problems';
 import { listedProblems } from '../../rest/listed-problems.js';
-import type { RestClient } from '../../rest/rest-client.js';
-import { UsageFailure } from '../../terminal/failure.js';
+import { type RestClient, RestFailure } from '../../rest/rest-client.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { variablesArgument } from '../../terminal/json-argument.js';
 import { isInteger, keyArgument, keysIn } from '../../terminal/key-argument.js';
+import { checkedSelectionOf } from '../bare-words.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
 import type { Column } from '../../terminal/table.js';
+import { entityOf } from '../entity.js';
 import { runBatchOperation, selectedRows, type BatchOptions } from '../instances/batch-operation.js';
 import { printListing, type ListingOptions } from '../listing.js';
 
@@ -76,7 +78,7 @@ export async function prioritize(
     );
   const filter =
     keys.length === 0
-      ? selectionOf(words, JOB_TERMS)
+      ? await checkedSelectionOf(words, JOB_TERMS, 'type', rest)
       : {
           jobKey: {
             $in: [...(await keysOfJobsWith('jobKey')), ...(await keysOfJobsWith('processInstanceKey'))],
@@ -104,14 +106,26 @@ interface EndJobOptions extends OutputOptions {
   readonly error?: string;
 }
 
-/** Ends a job as a worker would, even while a worker has a lease on the job. */
+/** Ends a job as a worker would, even while a worker has a lease on the job. An incident's key stands for its job. */
 export async function endJob(key: string, rest: RestClient, options: EndJobOptions): Promise<void> {
-  const jobKey = keyArgument(key);
+  const givenKey = keyArgument(key);
   const variables = await variablesArgument(options.variables, rest);
   const { path, fields, done } = outcomeOf(options);
   // The variables stay text, so that numbers keep their digits.
   const body = `{"variables":${variables},${JSON.stringify({ ...fields, ignoreLease: true }).slice(1)}`;
-  await rest.sendText('POST', `/jobs/${jobKey}/${path}`, body);
+  const end = (jobKey: string) => rest.sendText('POST', `/jobs/${jobKey}/${path}`, body).then(() => jobKey);
+  const jobKey = await end(givenKey).catch(async (error: unknown) => {
+    const isUnknown = error instanceof RestFailure && error.status === 404;
+    const kind = isUnknown ? (await entityOf(givenKey, rest))?.kind : undefined;
+    if (kind === 'process-instances')
+      throw new CommandFailure(
+        `${givenKey} is the key of a process instance. Give the key of a job, which "grevy jobs ${givenKey}" lists, or of its incident.`,
+      );
+    if (kind !== 'incidents') throw error;
+    const incident = await rest.send<Incident>('GET', `/incidents/${givenKey}`);
+    if (incident.jobKey === null || incident.state !== 'ACTIVE') throw error;
+    return end(incident.jobKey);
+  });
   printResult(options, `${done} job ${jobKey}`, { jobKey });
 }
 

@@ -14,7 +14,7 @@ export interface CheckOptions extends OutputOptions {
  * @throws SilentFailure if the report has an error, or a warning under `--strict`
  */
 export async function check(paths: readonly string[], options: CheckOptions): Promise<void> {
-  const { report } = await checkFiles(await findModelFiles(...paths));
+  const { report } = await checkFiles(await findModelFiles(...paths), 'project');
   const { errors, warnings } = report.summary;
   const ok = errors === 0 && (options.strict !== true || warnings === 0);
   printResult(options, formatReport(report), { ok, ...report });

@@ -1,5 +1,5 @@
 /** `grevy types [PATH…]`: generates the TypeScript types of the names and variables that the models have. */
-import { modelTypesOf } from '@grevy/bpmn/data-flow';
+import { type ModelData, modelTypesOf } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
 import { rename } from '@grevy/runtime/rename';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -15,8 +15,12 @@ interface TypesOptions extends OutputOptions {
 }
 
 export async function types(given: readonly string[], options: TypesOptions): Promise<void> {
+  await writeTypes(await readProject(given, `${options.out} was not changed`), options);
+}
+
+export async function writeTypes(models: ModelData, options: TypesOptions): Promise<void> {
   const { out } = options;
-  const modelTypes = modelTypesOf(await readProject(given, `${out} was not changed`));
+  const modelTypes = modelTypesOf(models);
   const text = formatDeclarations(modelTypes);
   const old = await readGenerated(out);
   const changed = old !== text;

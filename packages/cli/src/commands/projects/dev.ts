@@ -1,4 +1,5 @@
 /** `grevy dev [COMMAND…]`: runs a server and the application, and applies each saved file, until Ctrl-C (ADR 305). */
+import { cacheFiles } from '@grevy/protocol/file-cache';
 import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { orDefaultFolder } from '../../check/default-folder.js';
@@ -29,6 +30,7 @@ export async function dev(given: readonly string[], options: DevOptions): Promis
   // List the files once here, so that a project with too many files fails. The poller would swallow that error.
   await sources.find();
 
+  cacheFiles();
   const stopped = stopAtSignal();
   const project = new DevProject(command, models, options, stopped);
   const settings = listed(() => settingsFiles(options));

@@ -1,28 +1,36 @@
 /** `grevy config`: the configuration that `grevy start` would run with, and where each value comes from. */
 import { ConfigurationError, configurationSchema, type EffectiveSetting } from '@grevy/configuration';
+import { messageOf } from '@grevy/protocol/message-of';
 import { UsageFailure } from '../../terminal/failure.js';
 import {
+  checkExporters,
   configurationSources,
   loadConfiguration,
   type LoadedConfiguration,
 } from '@grevy/server/configuration';
 
 interface ConfigOptions {
-  readonly config?: string;
+  readonly config?: readonly string[];
   readonly schema?: boolean;
   readonly json?: boolean;
 }
 
 /**
  * Prints the configuration to standard output, and warnings about ineffective settings to standard error.
- * @throws UsageFailure if the settings are invalid
+ * @throws UsageFailure if the settings are invalid, or if an exporter cannot be loaded or rejects its arguments
  */
-export function config(options: ConfigOptions): void {
+export async function config(options: ConfigOptions): Promise<void> {
   if (options.schema === true) {
     print(JSON.stringify(configurationSchema(), undefined, 2));
     return;
   }
-  const { effective } = loadSettings(options);
+  const { effective, server, standaloneGateway } = loadSettings(options);
+  if (standaloneGateway === undefined) {
+    const warnings = await checkExporters(server).catch((cause: unknown) => {
+      throw new UsageFailure(messageOf(cause), { cause });
+    });
+    warnings.forEach(warn);
+  }
   print(options.json === true ? JSON.stringify(effective, undefined, 2) : effective.map(line).join('\n'));
 }
 
@@ -33,7 +41,7 @@ export function config(options: ConfigOptions): void {
 export function loadSettings(options: Pick<ConfigOptions, 'config'>): LoadedConfiguration {
   try {
     const loaded = loadConfiguration(configurationSources(options.config, process.env));
-    for (const notice of loaded.notices) process.stderr.write(`grevy: ${notice}\n`);
+    for (const notice of loaded.notices) warn(notice);
     return loaded;
   } catch (error) {
     if (error instanceof ConfigurationError) throw new UsageFailure(error.message);
@@ -48,4 +56,8 @@ function line({ path, value, origin, hasEffect }: EffectiveSetting): string {
 
 function print(text: string): void {
   process.stdout.write(`${text}\n`);
+}
+
+function warn(text: string): void {
+  process.stderr.write(`grevy: ${text}\n`);
 }

@@ -7,11 +7,13 @@ import { PROCESS_ID } from '../../demo/fulfillment-process.js';
 import { LiveShop, ORDER_INTERVAL_MS } from '../../demo/live-shop.js';
 import { PastOrders } from '../../demo/past-orders.js';
 import { MAX_DEMO_ORDERS, MAX_STOP_MS } from '../../limits.js';
-import { ExitCode, reportOf } from '../../terminal/failure.js';
+import { reportOf } from '../../terminal/failure.js';
+import { forceExit } from '../../terminal/force-exit.js';
 import { printFailure, printResult, type OutputOptions } from '../../terminal/output.js';
 import { portArgument } from '../../terminal/port-argument.js';
 
 interface DemoOptions extends OutputOptions {
+  readonly cluster?: boolean;
   readonly port?: string;
   readonly restPort?: string;
 }
@@ -25,6 +27,10 @@ export async function demo(options: DemoOptions): Promise<void> {
   const port = portArgument('--port', options.port);
   const restPort = portArgument('--rest-port', options.restPort);
   const stopped = stopAtSignal();
+  if (options.cluster === true) {
+    const { clusterDemo } = await import('../../demo/cluster/cluster-demo.js');
+    return clusterDemo({ port, restPort }, options, stopped);
+  }
   if (options.json !== true) process.stdout.write('Starting a server and running a week of orders…\n');
   const server = await startDemoServer({ port, restPort });
   const addresses = {
@@ -84,7 +90,7 @@ function stopAtSignal(): AbortSignal {
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK']) {
     process.on(name, () => {
       stop.abort();
-      setTimeout(() => process.exit(ExitCode.FAILURE), MAX_STOP_MS).unref();
+      setTimeout(forceExit, MAX_STOP_MS).unref();
     });
   }
   return stop.signal;

@@ -5,7 +5,7 @@ import { UsageFailure } from '../../terminal/failure.js';
 
 export interface StartOptions extends ConnectorFlags {
   readonly connectors?: boolean;
-  readonly config?: string;
+  readonly config?: readonly string[];
   readonly data?: string;
   readonly ephemeral?: boolean;
   readonly controlledClock?: boolean;

@@ -2,7 +2,8 @@
 import { ConfigurationError } from '@grevy/configuration';
 import { restrictUmask, tuneGarbageCollection } from '@grevy/runtime';
 import { formatEndpoint } from '@grevy/runtime/outgoing/host-pattern';
-import { CommandFailure, ExitCode, reportOf, UsageFailure } from '../../terminal/failure.js';
+import { CommandFailure, reportOf, UsageFailure } from '../../terminal/failure.js';
+import { forceExit } from '../../terminal/force-exit.js';
 import { MAX_STOP_MS } from '../../limits.js';
 import { openToOthers, serverLog, startServer, startStandaloneGateway, type Server } from '@grevy/server';
 import {
@@ -141,7 +142,7 @@ export function limitStop(log: { error(text: string): void }): void {
     log.error(
       `The server did not stop within ${MAX_STOP_MS} ms (MAX_STOP_MS); it is ended now. The next start recovers.`,
     );
-    process.exit(ExitCode.FAILURE);
+    forceExit();
   }, MAX_STOP_MS).unref();
 }
 
@@ -164,7 +165,7 @@ function adviceFor(
   settings: LoadedConfiguration['server'],
 ): string | undefined {
   const code = error instanceof Error && 'code' in error ? error.code : undefined;
-  if (code === 'EADDRINUSE' || /EADDRINUSE|Cannot listen|No address added/.test(message)) {
+  if (code === 'EADDRINUSE' || message.includes('EADDRINUSE')) {
     return (
       `Is another server running? Stop it, or choose other ports with --port (now ${settings.port}) and ` +
       `--management-port (now ${settings.managementPort}); 0 picks a free port.`

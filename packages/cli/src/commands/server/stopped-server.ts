@@ -7,7 +7,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 
 export interface StoppedServerOptions {
   readonly data?: string;
-  readonly config?: string;
+  readonly config?: readonly string[];
 }
 
 /**

@@ -1,5 +1,4 @@
 /** `grevy coverage npx vitest run`: runs tests that use @grevy/testing, and shows their coverage of the models. */
-import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,12 +13,11 @@ import {
   type CoveredFile,
   type PartKind,
 } from '@grevy/testing/coverage';
-import { spawn } from 'cross-spawn';
-
-import { CommandFailure, reportOf, UsageFailure } from '../../terminal/failure.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { lineWidth } from '../../terminal/output.js';
 import { formatLines, formatName } from '../../terminal/format-text.js';
 import { reportPage } from '../../terminal/report-page.js';
+import { runAttached } from '../../terminal/run-attached.js';
 import { tableText } from '../../terminal/table.js';
 
 interface CoverageOptions {
@@ -34,10 +32,10 @@ interface CoverageOptions {
 export async function coverage(command: readonly string[], options: CoverageOptions): Promise<void> {
   const min = percentFrom(options.min);
   const directory = await mkdtemp(join(tmpdir(), 'grevy-coverage-'));
-  let exitCode: number | null;
+  let exitCode: number;
   let files: readonly CoveredFile[];
   try {
-    exitCode = await runTests(command, directory);
+    exitCode = await runAttached(command, { [COVERAGE_VARIABLE]: directory });
     files = coverageOf(await readCoverage(directory));
   } finally {
     await rm(directory, { recursive: true, force: true });
@@ -57,20 +55,6 @@ function percentFrom(text: string): number {
   const percent = Number(text);
   if (/^\d{1,3}$/.test(text) && percent <= 100) return percent;
   throw new UsageFailure(`--min needs a whole number from 0 to 100, but was "${text}"`);
-}
-
-async function runTests(
-  [program = '', ...args]: readonly string[],
-  directory: string,
-): Promise<number | null> {
-  const tests = spawn(program, args, {
-    stdio: 'inherit',
-    env: { ...process.env, [COVERAGE_VARIABLE]: directory },
-  });
-  const [exitCode] = (await once(tests, 'exit').catch((error: unknown) => {
-    throw new CommandFailure(`"${program}" cannot be run: ${reportOf(error).message}`, { cause: error });
-  })) as [number | null];
-  return exitCode;
 }
 
 async function report(files: readonly CoveredFile[], directory: string): Promise<void> {

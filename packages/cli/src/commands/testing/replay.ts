@@ -3,7 +3,7 @@ import { open } from 'node:fs/promises';
 import { basename, extname } from 'node:path';
 import { findModelFiles } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { encodingOf } from '@grevy/runtime/text-file';
+import { decodeText, markedEncoding, UndecodableText } from '@grevy/protocol/text';
 import {
   RefusedStep,
   replay as replayInstance,
@@ -94,10 +94,17 @@ async function textOf(path: string): Promise<string> {
         `${path} is larger than ${MAX_REPLAYED_BYTES / 1024 ** 2} MB. Take the lines of the instance out of it, with those of PROCESS and DECISION_REQUIREMENTS: grep -e KEY -e CREATED`,
       );
     }
-    const bytes = await file.readFile();
-    // Decoding is lenient, because a truncated file may end in the middle of a character.
-    return new TextDecoder(encodingOf(bytes)).decode(bytes);
+    return decodeText(withoutCutCharacter(await file.readFile()));
+  } catch (error) {
+    if (!(error instanceof UndecodableText)) throw error;
+    throw new CommandFailure(`${path} cannot be read: ${error.message}`);
   } finally {
     await file.close();
   }
+}
+
+/** Drops the end of a file that is truncated, perhaps in the middle of a character. A whole record ends with an ASCII character. */
+function withoutCutCharacter(bytes: Buffer): Buffer {
+  const isWide = markedEncoding(bytes)?.startsWith('utf-16') === true;
+  return bytes.subarray(0, isWide ? bytes.length & ~1 : bytes.findLastIndex((byte) => byte < 0x80) + 1);
 }

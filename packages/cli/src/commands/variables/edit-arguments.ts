@@ -59,9 +59,13 @@ export class EditArguments {
     rejectOverlaps(this.paths, 'Change each value once');
   }
 
+  get setPaths(): readonly VariablePath[] {
+    return this.#sets.map(({ path }) => path);
+  }
+
   /** The paths that are set or removed. */
   get paths(): readonly VariablePath[] {
-    return [...this.#sets.map(({ path }) => path), ...this.#unsets];
+    return [...this.setPaths, ...this.#unsets];
   }
 
   /** Whether an edit removes a list item by index. Repeating such an edit would remove the next item too. */
@@ -84,16 +88,18 @@ export class EditArguments {
         );
       return values;
     };
-    for (const { path, text } of this.#expectations)
+    // An object or a list may have masked parts, because the server compares the rest of it.
+    for (const { path, text } of this.#expectations.filter(
+      (each) => !each.isJson || !/^[[{]/.test(each.text),
+    ))
       if (!this.#isEdited(path) && (text.includes(PLACEHOLDER) || (await typesAt(path)).has('masked'))) {
         const reason = { kind: 'UNEXPECTED_VALUE', path: formatVariablePath(path), isMasked: true } as const;
-        throw new UsageFailure(`Nothing was changed. ${formatCorrectionReason(reason)}`);
+        throw new UsageFailure(formatCorrectionReason(reason));
       }
     const values = await valuesOf(this.#sets);
     const expected = await valuesOf(this.#expectations);
     const edited = this.paths.map(formatVariablePath);
-    // An `--expect` on a path that is not edited only checks the value. A 1.6 server rejects an edit without a new value, so the
-    // check is sent as an edit that sets the path to the expected value.
+    // An `--expect` on a path that is not edited only checks the value. So does an edit whose new value is the expected one.
     const checks = [...expected].filter(([path]) => !edited.includes(path));
     return [
       ...edited.map((path) => ({ path, value: values.get(path), expected: expected.get(path) })),

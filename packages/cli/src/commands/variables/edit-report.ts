@@ -3,27 +3,19 @@
  * variables keep their old value.
  */
 import type { CorrectedStep, CorrectedVariable, KeptValue } from '@grevy/api';
-import {
-  formatKeptValues,
-  formatSkipAdvice,
-  MASKED_CHANGE,
-  withMaskedChangeOnce,
-} from '@grevy/protocol/correction-words';
-import { groupBy } from '@grevy/protocol/group-by';
+import { formatKeptValues, MASKED_CHANGE, withMaskedChangeOnce } from '@grevy/protocol/correction-words';
 import { entryOf } from '@grevy/api/unknown-kind';
 import { MAX_PREVIEWED_STEPS } from '../../limits.js';
 import { counted } from '../../terminal/counted.js';
 import { formatText } from '../../terminal/format-text.js';
 import type { Report } from '../instances/batch-operation.js';
 import { type Edit, withArticle } from './edit-arguments.js';
-import { FLAG_SYNTAX } from './edit-rejections.js';
 import { typeOfJson } from './stored-types.js';
 
-/** The result of an edit. A server of version 1.5 reports only `changes`. */
 export interface EditResult {
   readonly changes: readonly CorrectedVariable[];
-  readonly kept?: readonly KeptValue[] | undefined;
-  readonly hasMoreKept?: boolean | undefined;
+  readonly kept: readonly KeptValue[];
+  readonly hasMoreKept: boolean;
   readonly steps?: readonly CorrectedStep[] | undefined;
   readonly hasMoreSteps?: boolean | undefined;
 }
@@ -35,22 +27,13 @@ const VERBS: Readonly<Record<CorrectedVariable['kind'], readonly [done: string, 
   REMOVED: ['Removed', 'Would remove'],
 };
 
-const REFRESH_ADVICE = 'Add --refresh-copies to give these copies the new value.';
-
-/**
- * The advice for a user who has already edited a variable without `--refresh-copies`. Repeating the edit with that flag would not
- * help: the local copies now differ from the variable, so the engine would assume that a worker has changed them, and would keep
- * them.
- */
-const LATE_REFRESH_ADVICE =
-  'To refresh these copies, set the old value again, and then the new one with --refresh-copies. ' +
-  'For a failed step, "grevy retry KEY --refresh NAME" is enough.';
+const REFRESH_ADVICE = 'Leave out --no-refresh-copies to give these copies the new value.';
 
 export function reportOf(results: readonly EditResult[], edits: readonly Edit[], isDryRun: boolean): Report {
   if (results.length === 0) return { lines: [], fields: {} };
   const changes = summed(results.flatMap((result) => result.changes));
-  const kept = summed(results.flatMap((result) => result.kept ?? []));
-  const hasMoreKept = results.some((result) => result.hasMoreKept === true);
+  const kept = summed(results.flatMap((result) => result.kept));
+  const hasMoreKept = results.some((result) => result.hasMoreKept);
   const allSteps = isDryRun ? results.flatMap((result) => result.steps ?? []) : [];
   const steps = allSteps.slice(0, MAX_PREVIEWED_STEPS);
   const hasMoreSteps =
@@ -59,7 +42,7 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
     ...changes.map((change) => formatChange(change, edits, isDryRun)),
     ...(changes.length === 0 ? [`The variables ${isDryRun ? 'have' : 'had'} these values already.`] : []),
     ...[
-      ...groupBy(steps, ({ elementId, inputs, isIncomplete }) =>
+      ...Map.groupBy(steps, ({ elementId, inputs, isIncomplete }) =>
         JSON.stringify([elementId, inputs, isIncomplete]),
       ).values(),
     ].flatMap(formatSteps),
@@ -71,7 +54,8 @@ export function reportOf(results: readonly EditResult[], edits: readonly Edit[],
     warnings: formatKept(kept, hasMoreKept, isDryRun).map(formatText),
     fields: {
       variables: changes,
-      ...(results.some((result) => result.kept !== undefined) && { kept, hasMoreKept }),
+      kept,
+      hasMoreKept,
       ...(steps.length > 0 && { steps, hasMoreSteps }),
     },
   };
@@ -82,22 +66,16 @@ export function formatKept(
   hasMore: boolean,
   isDryRun: boolean,
 ): readonly string[] {
-  const isRefreshable = kept.some((each) => each.isRefreshable);
-  const hasCopies = isRefreshable || kept.some(({ kind }) => kind === 'COPY');
-  // Each iteration of a multi-instance loop has a copy of its item. If the item was removed from the input collection, that copy
-  // cannot be refreshed, so advise skipping its failed job instead.
-  const keepsRemovedRow = !isRefreshable && kept.some(({ rows }) => rows?.problem === 'REMOVED');
-  const refreshAdvice = isDryRun && isRefreshable ? REFRESH_ADVICE : LATE_REFRESH_ADVICE;
   return [
     ...formatKeptValues(kept).map((warning) => `${warning}.`),
     ...(hasMore ? ['More may keep an old value than can be listed.'] : []),
-    ...(hasCopies ? [keepsRemovedRow ? `${formatSkipAdvice(FLAG_SYNTAX)}.` : refreshAdvice] : []),
+    ...(isDryRun && kept.some(({ isRefreshable }) => isRefreshable) ? [REFRESH_ADVICE] : []),
   ];
 }
 
 /** Merges the entries that differ only in their instances, and adds up their counts. */
 function summed<Entry extends { readonly count: number }>(entries: readonly Entry[]): readonly Entry[] {
-  const groups = groupBy(entries, (entry) => JSON.stringify({ ...entry, count: 0, scopeKey: '' }));
+  const groups = Map.groupBy(entries, (entry) => JSON.stringify({ ...entry, count: 0, scopeKey: '' }));
   return [...groups.values()].map((group) =>
     group.reduce((sum, { count }) => ({ ...sum, count: sum.count + count })),
   );

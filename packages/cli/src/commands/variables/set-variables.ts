@@ -2,12 +2,11 @@
 import type { ElementInstance, ProcessInstance, VariableEditsResult } from '@grevy/api';
 import { both, RUNNING_INSTANCES } from '@grevy/api/search';
 import { documentEntries, type JsonDocument } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { type RestClient, RestFailure } from '../../rest/rest-client.js';
 import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
-import { jsonObjectArgument, variablesArgument } from '../../terminal/json-argument.js';
+import { jsonObjectArgument, rejectPlaceholder } from '../../terminal/json-argument.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { entityOf } from '../entity.js';
 import {
@@ -21,7 +20,8 @@ import { selectInstances } from '../instances/instance-selection.js';
 import { INSTANCE_COLUMNS } from '../instances/instances.js';
 import { type Edit, EditArguments, type EditOptions, editsMember } from './edit-arguments.js';
 import { reportOf } from './edit-report.js';
-import { isFromOlderServer, upgradeAdvice, withFlags } from './edit-rejections.js';
+import { withFlags } from './edit-rejections.js';
+import { confirmNewNames } from './new-names.js';
 import { instancesWith, storedTypesAt } from './stored-types.js';
 
 export interface SetVariablesOptions extends BatchOptions, EditOptions {
@@ -36,9 +36,6 @@ export interface SetVariablesOptions extends BatchOptions, EditOptions {
 
 type Selection<Row> = Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'columns' | 'noun'>;
 
-const UNREPORTED_NOTE =
-  'Until its upgrade to Grevy 1.6, the server cannot say what keeps an old value. Running steps keep their copies.';
-
 export async function setVariables(
   words: readonly string[],
   rest: RestClient,
@@ -48,9 +45,9 @@ export async function setVariables(
   const key = words.length === 1 ? words.find(isInt64) : undefined;
   // A value may contain the placeholder of a masked value only if a single instance is given by its key, because the placeholder
   // stands for the stored value of that one instance.
-  const variables = await (key === undefined
-    ? variablesArgument(options.variables, rest)
-    : jsonObjectArgument(options.variables ?? '{}', '--variables'));
+  const variables = await jsonObjectArgument(options.variables ?? '{}', '--variables');
+  if (key === undefined)
+    await rejectPlaceholder(variables, rest, " To change only some fields, use --set 'PATH=VALUE'.");
   const names = documentEntries(variables).map(([name]) => name);
   const paths = [...names, ...edits.paths.map(formatVariablePath)];
   if (paths.length === 0) throw new UsageFailure('Name a variable with --set, --unset or --variables.');
@@ -58,10 +55,10 @@ export async function setVariables(
     throw new UsageFailure('--if-missing cannot be combined with --unset or --expect.');
   const update = new VariableUpdate(rest, variables, options);
 
-  // With `--refresh-copies`, editing a parent instance also updates its called instances. To avoid applying the edit to them
+  // Editing a parent instance also updates its called instances. To avoid applying the edit to them
   // twice, edit the called instances first; the parent then finds their variables up to date. Descending key order achieves this,
   // because a called instance has a higher key than its parent.
-  const isOrdered = options.refreshCopies === true;
+  const isOrdered = options.refreshCopies !== false;
   const run = <Row extends Pick<ProcessInstance, 'processInstanceKey' | 'rootProcessInstanceKey'>>(
     selection: Selection<Row>,
   ) => {
@@ -71,6 +68,9 @@ export async function setVariables(
         throw new CommandFailure(`No running ${selection.noun} has the key ${key}.`);
       const keys = found.map(({ processInstanceKey }) => processInstanceKey);
       update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
+      // New variables are the everyday use of this command, so only new fields need a confirmation.
+      const fields = edits.setPaths.filter(({ length }) => length > 1 && options.ifMissing !== true);
+      await confirmNewNames(fields, keys, rest, options);
       if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
       // Leave out the instances that already have all the variables, so that the confirmation prompt shows the right count. The
       // engine still checks for itself whether a variable is missing.
@@ -120,7 +120,6 @@ export async function setVariables(
 class VariableUpdate {
   edits: readonly Edit[] = [];
   readonly #results: VariableEditsResult[] = [];
-  #isUnreported = false;
 
   constructor(
     private readonly rest: RestClient,
@@ -130,35 +129,15 @@ class VariableUpdate {
 
   async sendTo(scopeKey: string): Promise<typeof UNCHANGED | undefined> {
     const { rest, edits } = this;
-    const { local, ifMissing, refreshCopies, force, dryRun } = this.options;
-    const released = [`"variables":${this.variables}`, ...(local === true ? ['"local":true'] : [])];
-    const added = [
-      ...(edits.length > 0 ? [editsMember(edits)] : []),
-      ...(ifMissing === true ? ['"ifMissing":true'] : []),
-      ...(refreshCopies === true ? ['"refreshCopies":true'] : []),
-    ];
+    const { local, ifMissing, refreshCopies = true, force, dryRun } = this.options;
+    const members = [`"variables":${this.variables}`, ...(edits.length > 0 ? [editsMember(edits)] : [])];
+    const body = `{${members.join(',')},${JSON.stringify({ local, ifMissing, refreshCopies, force }).slice(1)}`;
     const path = `/grevy/element-instances/${scopeKey}/variable-edits${dryRun === true ? '/dry-run' : ''}`;
-    try {
-      const send = (...more: string[]) =>
-        rest.sendText<VariableEditsResult>('POST', path, `{${[...released, ...added, ...more].join(',')}}`);
-      // A server of 1.6 does not accept `force` in this request. So `force` is sent only after a `KEPT_LOOP_ITEM` rejection,
-      // which 1.6 never returns.
-      const result = await send().catch((error: unknown) => {
-        if (force === true && error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM')
-          return send('"force":true');
-        throw error;
-      });
-      this.#results.push(result);
-      return result.changes.length === 0 && result.skipped.length > 0 ? UNCHANGED : undefined;
-    } catch (error) {
-      if (!(error instanceof RestFailure)) throw error;
-      if (!isFromOlderServer(error, path)) throw withFlags(error);
-      if (added.length > 0) throw upgradeAdvice(this.options, error);
-    }
-    this.#isUnreported = true;
-    if (dryRun !== true)
-      await rest.sendText('PUT', `/element-instances/${scopeKey}/variables`, `{${released.join(',')}}`);
-    return undefined;
+    const result = await rest.sendText<VariableEditsResult>('POST', path, body).catch((error: unknown) => {
+      throw error instanceof RestFailure ? withFlags(error) : error;
+    });
+    this.#results.push(result);
+    return result.changes.length === 0 && result.skipped.length > 0 ? UNCHANGED : undefined;
   }
 
   report(): Report {
@@ -167,25 +146,25 @@ class VariableUpdate {
       ({ changes, skipped }) => changes.length > 0 || skipped.length === 0,
     );
     const { warnings = [], lines, fields } = reportOf(results, this.edits, isDryRun);
-    const byPath = groupBy(
+    const byPath = Map.groupBy(
       this.#results.flatMap((result) => result.skipped),
       (path) => path,
     );
     const skipped = [...byPath].map(([path, { length: count }]) => ({ path, count }));
+    // The user has named the scope, so the edit does not go on to the variable from which that scope's value was copied.
+    const sourceKeys = results.flatMap(({ kept }) =>
+      kept.flatMap((each) => (each.kind === 'SOURCE' ? each.scopeKey : [])),
+    );
+    const advice = `To change the original and all its copies, use "grevy set-variables ${sourceKeys[0]}".`;
     return {
-      warnings,
+      warnings: new Set(sourceKeys).size === 1 ? [...warnings, advice] : warnings,
       lines: [
         ...lines,
         ...skipped.map(
           ({ path, count }) => `Skipped ${path} in ${counted(count, 'instance')}, where it exists.`,
         ),
-        ...(this.#isUnreported ? [UNREPORTED_NOTE] : []),
       ],
-      fields: {
-        ...fields,
-        ...(skipped.length > 0 && { skipped }),
-        ...(this.#isUnreported && { note: UNREPORTED_NOTE }),
-      },
+      fields: { ...fields, ...(skipped.length > 0 && { skipped }) },
     };
   }
 }

@@ -2,12 +2,13 @@
  * Inspects the stored variables of process instances. It finds the JSON types of the values at a variable path, and the instances
  * that have a given variable.
  */
-import type { SearchPage, Variable } from '@grevy/api';
+import type { Variable } from '@grevy/api';
 import { HIDDEN } from '@grevy/api/search';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { INSTANCES_PER_VARIABLE_SEARCH } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
+import { searchRows } from '../../rest/search-rows.js';
 
 export type JsonType = 'string' | 'number' | 'boolean' | 'null' | 'list' | 'object';
 
@@ -53,8 +54,30 @@ export async function instancesWith(
   return found;
 }
 
+/**
+ * Returns the names beside a path that none of the instances has: the other fields of its object, or the other variables. The
+ * result is empty if the path exists, and if the user cannot see what is beside it.
+ */
+export async function namesBesideNew(
+  [name, ...steps]: VariablePath,
+  processInstanceKeys: readonly string[],
+  rest: RestClient,
+): Promise<readonly string[]> {
+  const names = new Set<string>();
+  const last = steps.at(-1);
+  for await (const variable of variablesNamed(name, processInstanceKeys, last !== undefined, rest)) {
+    const parent = steps.slice(0, -1).reduce(childOf, tryParseJson(variable.value));
+    if (last === undefined || childOf(parent, last) !== undefined) return [];
+    if (typeOf(parent) === 'object') for (const each of Object.keys(parent as object)) names.add(each);
+  }
+  if (last === undefined)
+    for await (const variable of variablesNamed(undefined, processInstanceKeys.slice(0, 1), false, rest))
+      names.add(variable.name);
+  return [...names].sort();
+}
+
 async function* variablesNamed(
-  name: string,
+  name: string | undefined,
   processInstanceKeys: readonly string[],
   hasWholeValues: boolean,
   rest: RestClient,
@@ -63,16 +86,11 @@ async function* variablesNamed(
   const keys = [...new Set(processInstanceKeys)];
   const limit = INSTANCES_PER_VARIABLE_SEARCH;
   for (let first = 0; first < keys.length; first += limit) {
-    const filter = { name: { $eq: name }, processInstanceKey: { $in: keys.slice(first, first + limit) } };
-    let after: string | null | undefined;
-    do {
-      const { items, page } = await rest.send<SearchPage<Variable>>('POST', path, {
-        filter,
-        page: { limit, after },
-      });
-      yield* items;
-      after = items.length < limit ? null : page.endCursor;
-    } while (after !== null);
+    const filter = {
+      name: name && { $eq: name },
+      processInstanceKey: { $in: keys.slice(first, first + limit) },
+    };
+    yield* searchRows<Variable>(rest, path, { filter }, limit);
   }
 }
 

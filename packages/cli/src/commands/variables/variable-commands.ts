@@ -30,10 +30,11 @@ export function addEditOptions(command: Command): Command {
     )
     .option('--unset <path>', 'remove a variable, a field or an item', repeated)
     .option('--expect <path=value>', 'change nothing unless the path still has this value', repeated)
-    .option('--refresh-copies', 'also give running steps and called processes the new values');
+    .option('--refresh-copies', 'give running steps and called processes the new values (the default)')
+    .option('--no-refresh-copies', 'let running steps and called processes keep the old values');
 }
 
-export function setVariablesCommand(program: Command): Command {
+export function addSetVariablesCommand(program: Command): void {
   const command = program
     .command('set-variables')
     .summary('Change variables of process instances')
@@ -46,7 +47,7 @@ export function setVariablesCommand(program: Command): Command {
     );
   addOptions(command).option('--variables <json>', 'replace whole variables: a JSON object, @FILE, or -');
   addFlags(command, [LOCAL_FLAG]);
-  return command.action((words: readonly string[], options: SetVariablesOptions) =>
+  command.action((words: readonly string[], options: SetVariablesOptions) =>
     setOverRest(command, words, options),
   );
 }
@@ -75,7 +76,10 @@ export function extendZbctlCommand(command: Command): void {
 function addOptions(command: Command): Command {
   return addEditOptions(command)
     .option('--if-missing', 'set each variable or field only where it does not exist')
-    .option('--force', 'apply a change that would make a running loop repeat, skip or keep a row')
+    .option(
+      '--force',
+      'apply a change that looks like a mistake, such as a new order of a running loop’s list',
+    )
     .option('--dry-run', 'only show what would change, and what would keep an old value')
     .option('--yes', 'do not ask for confirmation')
     .option('--json', 'print JSON');

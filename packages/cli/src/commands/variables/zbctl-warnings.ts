@@ -3,7 +3,6 @@
  * that, so the warnings come from the REST API.
  */
 import type { VariableEditsResult } from '@grevy/api';
-import { formatKeptValue } from '@grevy/protocol/correction-words';
 import { REST_PROBE_TIMEOUT_MS } from '../../limits.js';
 import { RestFailure } from '../../rest/rest-client.js';
 import { restClientOf } from '../../rest/with-rest.js';
@@ -37,12 +36,7 @@ export const setVariablesWithWarnings: ZbctlCommand = {
 function withoutWarnings(error: unknown): readonly string[] {
   if (error instanceof RestFailure && error.reason?.kind === 'UNRESOLVED_PLACEHOLDER')
     throw new ZbctlFailure(error.message);
-  const loop =
-    error instanceof RestFailure && error.reason?.kind === 'KEPT_LOOP_ITEM' ? error.reason : undefined;
-  return (loop?.rows ?? []).map(
-    (rows) =>
-      `${formatKeptValue({ kind: 'LOOP', name: '', elementId: loop?.stepId ?? '', count: 1, rows })}.`,
-  );
+  return [];
 }
 
 async function warningsFor(
@@ -54,7 +48,8 @@ async function warningsFor(
   const { kept, hasMoreKept } = await restClientOf(flags, client).sendText<VariableEditsResult>(
     'POST',
     `/grevy/element-instances/${key}/variable-edits/dry-run`,
-    `{"variables":${variables},"local":${flags.isOn('local')}}`,
+    // The gRPC call refreshes nothing and rejects nothing, so its dry run must not either.
+    `{"variables":${variables},"local":${flags.isOn('local')},"refreshCopies":false,"force":true}`,
   );
   return formatKept(kept, hasMoreKept, false);
 }

@@ -2,7 +2,7 @@
  * The APIs of language models. The AI SDK handles their wire formats (ADR 161), and this file describes the quirks that Grevy has
  * to handle itself.
  */
-import type { LanguageModelV3, SharedV3ProviderOptions } from '@ai-sdk/provider';
+import type { LanguageModelV4, SharedV4ProviderOptions } from '@ai-sdk/provider';
 import type { JsonValue } from '@grevy/client';
 import { isJsonList, isJsonObject, plainText } from '../../json.js';
 import {
@@ -21,8 +21,8 @@ export interface LibrarySettings {
 }
 
 export interface Api {
-  open(settings: LibrarySettings, model: string): LanguageModelV3;
-  readonly options?: SharedV3ProviderOptions;
+  open(settings: LibrarySettings, model: string): LanguageModelV4;
+  readonly options?: SharedV4ProviderOptions;
   /** Whether the API can produce JSON without a schema. */
   readonly hasJsonMode?: boolean;
   /** Whether the API treats all parameters of a tool as required by default. */

@@ -2,7 +2,7 @@
  * Makes one call of a language model. The AI SDK builds the request and parses the response, which travel over the connectors'
  * guarded network.
  */
-import type { SharedV3Warning } from '@ai-sdk/provider';
+import type { SharedV4Warning } from '@ai-sdk/provider';
 import type { JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import type { ConnectorContext } from '../../connector.js';
@@ -11,6 +11,7 @@ import { input } from '../../input.js';
 import { isJsonList, isJsonObject, jsonText, parseJson, plainText } from '../../json.js';
 import type { HttpResponse } from '../../network/http-message.js';
 import { RestRequest } from '../../outbound/rest-request.js';
+import { bodyOf } from '../../outbound/rest-response.js';
 import { modelError } from '../agent-errors.js';
 import type { AssistantMessage } from '../messages.js';
 import { backoffMsAfter } from './backoff.js';
@@ -94,7 +95,7 @@ async function exchange(
   const readTimeoutMs = model.timeoutMs;
   const response = await context.network.request({ url, method: 'POST', headers, body, readTimeoutMs });
   if (response.status === 401 || response.status === 403) forgetToken?.();
-  const json = jsonOrText(response.text());
+  const json = response.status >= 300 ? bodyOf(response) : jsonOrText(response.text());
   // Some proxies report an error with status 200.
   if (response.status >= 300 || (isJsonObject(json) && json.error)) throw rejection(response, json, context);
   const refusal = model.api.refusalIn?.(json);
@@ -134,7 +135,7 @@ function unusable({ baseUrl }: LanguageModel, error: unknown): ConnectorError {
 /**
  * Formats a warning of the AI SDK, for example that it has left out a setting which the chosen language model does not support.
  */
-function formatWarning(warning: SharedV3Warning): string {
-  const text = warning.type === 'other' ? warning.message : (warning.details ?? warning.feature);
+function formatWarning(warning: SharedV4Warning): string {
+  const text = 'message' in warning ? warning.message : (warning.details ?? warning.feature);
   return `The request to the language model was adapted: ${text}`;
 }

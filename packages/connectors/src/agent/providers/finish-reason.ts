@@ -1,5 +1,5 @@
 /** Decides whether a language model's answer is complete. Only known good finish reasons count as complete (spec 34 §6.8). */
-import type { LanguageModelV3FinishReason } from '@ai-sdk/provider';
+import type { LanguageModelV4FinishReason } from '@ai-sdk/provider';
 import { ConnectorError } from '../../errors.js';
 import { modelError } from '../agent-errors.js';
 import type { AssistantMessage } from '../messages.js';
@@ -38,7 +38,7 @@ const CUT_OFF = new Set([
  */
 export function checkedFinishReason(
   { text, toolCalls }: AssistantMessage,
-  { unified, raw = 'no finish reason' }: LanguageModelV3FinishReason,
+  { unified, raw = 'no finish reason' }: LanguageModelV4FinishReason,
 ): FinishReason {
   const hasText = text.trim() !== '';
   if (unified === 'content-filter') throw withheld(raw, text);

@@ -9,6 +9,7 @@ import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SignJWT } from 'jose';
+import { decodeText } from '@grevy/protocol/text';
 import { ConnectorError, ConnectorInputError } from '../../errors.js';
 import { type Input, input, invalidInput } from '../../input.js';
 import { isJsonObject, plainText } from '../../json.js';
@@ -18,6 +19,7 @@ import { GuardedNetwork } from '../../network/guarded-network.js';
 import type { HttpResponse } from '../../network/http-message.js';
 import type { Network } from '../../network/network.js';
 import { cachedToken, forgetToken, hashOf, type Token, tokenOf } from '../../outbound/token-cache.js';
+import { bodyOf } from '../../outbound/rest-response.js';
 import { optionalText } from './language-model.js';
 import { jsonOrText } from './library-prompt.js';
 
@@ -86,7 +88,7 @@ export function serviceAccountToken(account: ServiceAccount, network: Network): 
 export async function defaultGoogleToken(network: Network): Promise<GoogleToken> {
   const file = credentialsFile();
   if (file === undefined) return cached('metadata server', askMetadataServer);
-  const content = jsonOrText((await readFile(file, 'utf8')).trim());
+  const content = jsonOrText(decodeText(await readFile(file)).trim());
   const credentials = readCredentialsFile(content, 'GOOGLE_APPLICATION_CREDENTIALS');
   if (credentials.type === 'service_account') return serviceAccountToken(credentials, network);
   const { client_id, client_secret, refresh_token, token_uri: url } = credentials;
@@ -149,7 +151,7 @@ async function grant(url: string, form: Record<string, string>, network: Network
 }
 
 function tokenIn(response: HttpResponse): Token {
-  const body = jsonOrText(response.text());
+  const body = bodyOf(response);
   const { access_token: accessToken, expires_in, error, error_description } = isJsonObject(body) ? body : {};
   if (response.status < 300 && typeof accessToken === 'string' && accessToken !== '')
     return tokenOf(accessToken, Number(expires_in) * 1000);

@@ -1,14 +1,14 @@
 /** Translates the agent's messages into the format of the language model library, and translates the library's response back. */
 import type {
-  LanguageModelV3CallOptions,
-  LanguageModelV3Content,
-  LanguageModelV3FilePart,
-  LanguageModelV3Message,
-  LanguageModelV3ReasoningPart,
-  LanguageModelV3TextPart,
-  LanguageModelV3ToolCall,
-  LanguageModelV3ToolCallPart,
-  SharedV3ProviderOptions,
+  LanguageModelV4CallOptions,
+  LanguageModelV4Content,
+  LanguageModelV4FilePart,
+  LanguageModelV4Message,
+  LanguageModelV4ReasoningPart,
+  LanguageModelV4TextPart,
+  LanguageModelV4ToolCall,
+  LanguageModelV4ToolCallPart,
+  SharedV4ProviderOptions,
 } from '@ai-sdk/provider';
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { markUntrusted } from '../../gateway/untrusted-documents.js';
@@ -30,7 +30,7 @@ export interface Prompt {
 export function callOptionsOf(
   { api, parameters }: LanguageModel,
   prompt: Prompt,
-): LanguageModelV3CallOptions {
+): LanguageModelV4CallOptions {
   const { maxTokens, temperature, topP, topK } = parameters;
   const { type, schema, schemaName: name } = prompt.format;
   const tools = prompt.tools.map(({ name, description, inputSchema }) => ({
@@ -53,10 +53,10 @@ export function callOptionsOf(
   };
 }
 
-function messagesOf(messages: readonly PromptMessage[], api: Api): LanguageModelV3Message[] {
+function messagesOf(messages: readonly PromptMessage[], api: Api): LanguageModelV4Message[] {
   const calls = messages.flatMap((message) => (message.role === 'assistant' ? message.toolCalls : []));
   const toolNames = new Map(calls.map(({ id, name }) => [id, name]));
-  const translated: LanguageModelV3Message[] = [];
+  const translated: LanguageModelV4Message[] = [];
   for (const message of messages) {
     if (message.role === 'system') translated.push({ role: 'system', content: message.text });
     else if (message.role === 'user')
@@ -79,14 +79,15 @@ function messagesOf(messages: readonly PromptMessage[], api: Api): LanguageModel
   return translated;
 }
 
-function partOf(part: Part, api: Api): LanguageModelV3TextPart | LanguageModelV3FilePart {
+function partOf(part: Part, api: Api): LanguageModelV4TextPart | LanguageModelV4FilePart {
   if (part.kind === 'text') return { type: 'text', text: part.text };
-  const { mediaType, base64: data, fileName: filename } = part;
+  const { mediaType, base64, fileName: filename } = part;
+  const data = { type: 'data', data: base64 } as const;
   return { type: 'file', mediaType, data, ...(api.rejectsFileNames !== true && { filename }) };
 }
 
 /** Returns a message's stored reasoning. Anthropic's reasoning may also be stored as `thinking`, in the format of its API. */
-function reasoningOf({ providerFields = {} }: AssistantMessage): LanguageModelV3ReasoningPart[] {
+function reasoningOf({ providerFields = {} }: AssistantMessage): LanguageModelV4ReasoningPart[] {
   const { reasoning, thinking, reasoning_content: plain } = providerFields;
   const parts = [
     ...objectsIn(reasoning),
@@ -103,7 +104,7 @@ function reasoningOf({ providerFields = {} }: AssistantMessage): LanguageModelV3
   }));
 }
 
-function toolCallPartOf(call: ToolCall): LanguageModelV3ToolCallPart {
+function toolCallPartOf(call: ToolCall): LanguageModelV4ToolCallPart {
   const { options, ...chatFields } = call.providerFields ?? {};
   return {
     type: 'tool-call',
@@ -121,12 +122,12 @@ function objectsIn(value: JsonValue | undefined): readonly JsonObject[] {
 }
 
 /** Casts stored provider options. That is safe, because the library wrote them and validates them when it reads them. */
-function optionsOf(stored: unknown): SharedV3ProviderOptions {
-  return marked(stored ?? {}) as SharedV3ProviderOptions;
+function optionsOf(stored: unknown): SharedV4ProviderOptions {
+  return marked(stored ?? {}) as SharedV4ProviderOptions;
 }
 
 /** Converts the library's answer to a message. The ids of its tool calls may be empty or duplicated. */
-export function assistantMessageOf(content: readonly LanguageModelV3Content[]): AssistantMessage {
+export function assistantMessageOf(content: readonly LanguageModelV4Content[]): AssistantMessage {
   const text = content.map((part) => (part.type === 'text' ? unmarked(part.text) : '')).join('');
   const toolCalls = content
     .filter((part) => part.type === 'tool-call')
@@ -142,7 +143,7 @@ export function assistantMessageOf(content: readonly LanguageModelV3Content[]): 
   return { role: 'assistant', text, toolCalls, providerFields };
 }
 
-function toolCallOf({ toolCallId, toolName, input, providerMetadata }: LanguageModelV3ToolCall): ToolCall {
+function toolCallOf({ toolCallId, toolName, input, providerMetadata }: LanguageModelV4ToolCall): ToolCall {
   const signature = providerMetadata?.[CHAT_METADATA]?.thoughtSignature;
   return {
     id: toolCallId,

@@ -1,10 +1,10 @@
 /** The event that an e-mail becomes (spec 34 §4.6). */
 import { createHash } from 'node:crypto';
 import PostalMime from 'postal-mime';
-import { GatewayError, type JsonObject } from '@grevy/client';
+import type { JsonObject } from '@grevy/client';
 import { REPEATABLE_ID_PREFIX } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { asWindows1252 } from '@grevy/xml';
+import { decodeText } from '@grevy/protocol/text';
 import { ConnectorInputError } from '../../errors.js';
 import type { Documents, NewDocument } from '../../gateway/documents.js';
 import { MAX_EMAIL_ATTACHMENTS } from '../../limits.js';
@@ -70,22 +70,22 @@ export async function storeAttachments(
       .update(JSON.stringify([identity, index]))
       .update(attachment.content);
     const documentId = REPEATABLE_ID_PREFIX + hash.digest('hex').slice(0, 32);
-    references.push(
-      await documents.create({ ...attachment, documentId }).catch((error: unknown) => {
-        // A server before 1.1 rejects a repeated id, so the attachment is stored under a random one.
-        if (error instanceof GatewayError && error.code === 'ALREADY_EXISTS')
-          return documents.create(attachment);
-        throw error;
-      }),
-    );
+    references.push(await documents.create({ ...attachment, documentId }));
   }
   return references;
 }
+
+const WINDOWS_1252 = decodeText(
+  Uint8Array.from({ length: 256 }, (_, byte) => byte),
+  'windows-1252',
+);
 
 /**
  * Repairs a text that the parser has decoded. The decoder of Node.js may read windows-1252 as ISO-8859-1, and the parser does not
  * report the charset. Repairing every text is safe, because the replaced control codes have no use in an e-mail.
  */
 function textOf(parsed: string | null | undefined): string | null {
-  return typeof parsed === 'string' ? asWindows1252(parsed) : null;
+  return typeof parsed === 'string'
+    ? parsed.replace(/[\x80-\x9f]/g, (code) => WINDOWS_1252.charAt(code.charCodeAt(0)))
+    : null;
 }

@@ -1,5 +1,5 @@
 /** Splits a `multipart/form-data` body that has arrived whole. */
-import { MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
+import { formText, MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
 import { MAX_WEBHOOK_PARTS } from '../../limits.js';
 import { WebhookRejection } from './webhook-response.js';
 
@@ -9,6 +9,8 @@ export interface Part {
   readonly fileName: string | undefined;
   readonly contentType: string;
   readonly content: Buffer;
+  /** The value of a plain form field, or undefined for a file. */
+  readonly text: string | undefined;
 }
 
 /**
@@ -25,6 +27,11 @@ export async function partsOf(bytes: Buffer, contentType: string): Promise<reado
       fileName: fileName && withoutFolders(fileName),
       contentType: headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase() || 'text/plain',
       content,
+      // The charset of the part comes first, and so takes precedence over that of the request.
+      text:
+        fileName === undefined
+          ? formText(content, `the field '${name}'`, `${headers['content-type'] ?? ''}; ${contentType}`)
+          : undefined,
     }));
   } catch (error) {
     throw error instanceof MalformedFormError ? new WebhookRejection(400, `${error.message}.`) : error;

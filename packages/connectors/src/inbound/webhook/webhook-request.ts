@@ -1,10 +1,9 @@
 /** A request to a webhook, and the content of its body (spec 34 §5). */
-import { isUtf8 } from 'node:buffer';
 import type { JsonValue } from '@grevy/client';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
+import { charsetOf, decodeText, UndecodableText, withUtf8Escapes } from '@grevy/protocol/text';
 import type { NewDocument } from '../../gateway/documents.js';
 import { JsonLimitError, parseJson } from '../../json.js';
-import { decodeText } from '../../network/http-message.js';
 import { partsOf } from './multipart-parts.js';
 import { WebhookRejection } from './webhook-response.js';
 
@@ -33,6 +32,15 @@ export interface WebhookRequest extends WebhookRequestParts {
    * @throws WebhookRejection
    */
   content(): Promise<WebhookContent>;
+}
+
+/** @throws WebhookRejection if an escape of the query is not UTF-8 */
+export function queryOf(search: string): URLSearchParams {
+  try {
+    return new URLSearchParams(withUtf8Escapes(search));
+  } catch {
+    throw new WebhookRejection(400, 'The query is not valid UTF-8.');
+  }
 }
 
 export function webhookRequestOf(parts: WebhookRequestParts): WebhookRequest {
@@ -67,17 +75,27 @@ async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<Webho
   const mediaType = contentType.replace(/;.*/, '').trim().toLowerCase();
   if (mediaType === 'multipart/form-data') return multipartContentOf(bytes, contentType);
   const isJson = /[/+]json$/.test(mediaType);
-  if (!isUtf8(bytes) && !/charset=/i.test(contentType)) {
-    if (isJson) throw new WebhookRejection(400, 'The body is not valid UTF-8.');
+  const isForm = mediaType === 'application/x-www-form-urlencoded';
+  const charset = charsetOf(contentType);
+  let text: string | undefined;
+  try {
+    text = decodeText(bytes, charset);
+    if (isForm) return { kind: 'form', body: fieldsOf(new URLSearchParams(withUtf8Escapes(text, charset))) };
+  } catch (error) {
+    if (!(error instanceof UndecodableText)) throw error;
+    // `curl --data-binary` labels any file as a form, so only a form that is text up to its escapes counts as one.
+    if (isJson || text !== undefined || /charset=/i.test(contentType)) {
+      throw new WebhookRejection(
+        400,
+        `The body is not valid ${charset.toUpperCase()}. Send it as UTF-8, or name its charset in Content-Type.`,
+      );
+    }
     return {
       kind: 'documents',
       body: {},
       documents: [{ content: bytes, contentType: mediaType || undefined, fileName: 'body' }],
     };
   }
-  const text = decodeText(bytes, contentType);
-  if (mediaType === 'application/x-www-form-urlencoded')
-    return { kind: 'form', body: fieldsOf(new URLSearchParams(withUtf8Escapes(text, contentType))) };
   try {
     if (isJson || /^\s*[[{]/.test(text)) return { kind: 'json', body: parseJson(text) };
   } catch (error) {
@@ -90,28 +108,13 @@ async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<Webho
 /** Parses a multipart body. Every part becomes a document, and parts that are not files also become fields of the body. */
 async function multipartContentOf(bytes: Buffer, contentType: string): Promise<WebhookContent> {
   const parts = await partsOf(bytes, contentType);
-  const documents = parts.map(({ name, fileName, ...part }) => ({ ...part, fileName: fileName ?? name }));
-  const fields = parts.filter(({ fileName }) => fileName === undefined);
-  return {
-    kind: 'documents',
-    body: fieldsOf(fields.map(({ name, content }) => [name, fieldText(content, contentType)])),
-    documents,
-  };
-}
-
-/** Re-encodes a form's percent escapes as UTF-8, because `URLSearchParams` supports no other charset. */
-function withUtf8Escapes(form: string, contentType: string): string {
-  return form.replace(/%[89a-f][\da-f](?:%[\da-f]{2})*/gi, (escapes) =>
-    encodeURIComponent(fieldText(Buffer.from(escapes.replaceAll('%', ''), 'hex'), contentType)),
-  );
-}
-
-/**
- * Decodes a form field as UTF-8 if it is valid UTF-8, because senders often name no charset or a wrong one. The fallback is the
- * charset that the request names, or else windows-1252, the legacy default of browsers.
- */
-function fieldText(bytes: Buffer, contentType: string): string {
-  return isUtf8(bytes) ? bytes.toString() : decodeText(bytes, `${contentType}; charset=windows-1252`);
+  const documents = parts.map((part) => ({
+    content: part.content,
+    contentType: part.contentType,
+    fileName: part.fileName ?? part.name,
+  }));
+  const fields = parts.flatMap(({ name, text }) => (text === undefined ? [] : [[name, text] as const]));
+  return { kind: 'documents', body: fieldsOf(fields), documents };
 }
 
 /** Converts form fields to a context. A repeated field becomes a list. */

@@ -4,7 +4,6 @@
  */
 import { createHash } from 'node:crypto';
 import { GatewayError } from '@grevy/client';
-import { upgradeNotFinishedMessage } from '@grevy/protocol';
 import { REJECTED_REPORT_RETRY_MS } from '../../limits.js';
 import type { ConnectorServices } from '../../services.js';
 import type { WebhookOptions } from '../inbound-options.js';
@@ -79,15 +78,7 @@ export class WebhookTenants {
   }
 }
 
-/**
- * Whether the engine cannot store an owner, because the cluster is of an older release or is being upgraded, or because the
- * credentials only permit delivering events.
- */
+/** Whether the engine cannot store an owner, because the credentials only permit delivering events. */
 function cannotStore(error: unknown): error is GatewayError {
-  return (
-    error instanceof GatewayError &&
-    (error.code === 'NOT_FOUND' ||
-      error.code === 'PERMISSION_DENIED' ||
-      error.message.includes(upgradeNotFinishedMessage('')))
-  );
+  return error instanceof GatewayError && error.code === 'PERMISSION_DENIED';
 }

@@ -21,8 +21,7 @@ export function triggerErrorEvent(
   error: ThrownError,
   variables = EMPTY_DOCUMENT,
 ): void {
-  const isStored =
-    event.outputMappings?.readsCaughtError === true && scope.processing.state.featureLevel.has('GREVY_1_4');
+  const isStored = event.outputMappings?.readsCaughtError === true;
   triggerCatchEvent(
     scope,
     event,

@@ -89,6 +89,7 @@ function suspendOverBudget(processing: Processing, { value }: ConditionalSubscri
   if (instance.state === 'ELEMENT_TERMINATING' || state.incidentOfElement(instance.key) !== undefined) return;
   const message =
     `The condition of '${value.catchEventId}' exceeds the budget of expressions (${expressionBudget.hint}). ` +
+    `Its expression is '${value.condition}'. ` +
     `No conditional event of this process instance is triggered until this incident is resolved.`;
   raiseIncident(
     { processing, key: instance.key, value: instance.value },

@@ -29,12 +29,17 @@ const RESULT_TYPES: { readonly [K in TimerDefinition['kind']]: readonly ResultTy
 };
 
 export function evaluateAwaitedTimer(
-  { processing, key }: ElementContext,
+  { processing, key, restored }: ElementContext,
   event: CatchEvent,
   definition: TimerDefinition,
 ): AwaitedTimer | Failure {
   const occurrence = evaluateFirstOccurrence(processing, definition, key);
-  return isFailure(occurrence) ? occurrence : { kind: 'timer', event, occurrence };
+  const kept = restored?.timers.find(({ elementId }) => elementId === event.id);
+  if (kept === undefined) return isFailure(occurrence) ? occurrence : { kind: 'timer', event, occurrence };
+  // A restart begins a duration again. It never brings a timer forward, because an operator may have postponed it.
+  const keepsDueDate = definition.kind === 'date' || isFailure(occurrence);
+  const dueDateMs = keepsDueDate ? kept.dueDate : Math.max(kept.dueDate, occurrence.dueDateMs);
+  return { kind: 'timer', event, occurrence: { dueDateMs, repetitions: kept.repetitions } };
 }
 
 /** Computes the first occurrence of a timer that is created now. The scope of a start timer is its process definition. */

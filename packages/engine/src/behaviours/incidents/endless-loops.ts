@@ -40,8 +40,7 @@ export function deferIfStopped(
 ): boolean {
   const { state } = processing;
   const budget = usedUpBudgetOf(processing, element);
-  // Deferring needs the feature level of 1.1, because a broker of 1.0 would never release the deferred command.
-  if (budget === undefined || !state.featureLevel.has('GREVY_1_1')) return false;
+  if (budget === undefined) return false;
   const rootKey = state.rootOf(element.processInstanceKey);
   if (!hasOpenIncident(processing, budget, rootKey)) return false;
   defer(processing, command, rootKey);

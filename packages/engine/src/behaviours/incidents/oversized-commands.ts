@@ -20,8 +20,7 @@ export function deferOversizedCommand(processing: Processing): boolean {
   if (processing.hasRequest || !state.elementInstances.has(processInstanceKey)) return false;
   // The command is deferred until the incident is resolved, or else rejected. The engine's scheduled checks write the rejected
   // commands of timers, jobs and message subscriptions again.
-  if (isDeferrable(command) && command.valueType !== 'TIMER' && state.featureLevel.has('ENGINE_OF_8_10'))
-    defer(processing, command);
+  if (isDeferrable(command) && command.valueType !== 'TIMER') defer(processing, command);
   else processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');
   const element = 'elementId' in command.value ? ` for element '${command.value.elementId}'` : '';
   raiseSizeIncident(

@@ -18,7 +18,6 @@ import { instanceOfTimer, type Timer } from '../../state/timers.js';
  */
 export function beginCatchUp(processing: Processing, processInstanceKey: Key): void {
   const { state, now } = processing;
-  if (!state.featureLevel.has('GREVY_1_1')) return;
   const running = catchUpOf(state, processInstanceKey);
   const closedKeys = closedSubscriptionKeysOf(state, processInstanceKey);
   const hasDueTimer = dueTimerKeysOf(state, processInstanceKey, now).length > 0;

@@ -75,7 +75,7 @@ export function defer(
     commandKey: key,
     commandIntent: intent,
     commandValue,
-    deferredMs: processing.state.featureLevel.has('GREVY_1_1') ? processing.now : 0,
+    deferredMs: processing.now,
   });
   return processing.newEvent('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_DEFERRED', deferred);
 }

@@ -103,7 +103,7 @@ export function createJob(
   jobKind: JobKind = 'BPMN_ELEMENT',
   jobListenerEventType: JobListenerEventType = 'UNSPECIFIED',
 ): void {
-  const { processing, key, value } = context;
+  const { processing, key, value, restored } = context;
   const jobValue = {
     type: job.type,
     worker: '',
@@ -128,9 +128,11 @@ export function createJob(
     jobListenerEventType,
     changedAttributes: [],
     result: NO_JOB_RESULT,
-    priority: job.priority,
+    priority:
+      restored?.keepsJobPriority === true && jobKind === 'BPMN_ELEMENT' ? restored.jobPriority : job.priority,
     leaseToken: '',
     ignoresLease: false,
+    expected: '',
     secretPlaces: NO_SECRET_PLACES,
     businessId: '',
   };

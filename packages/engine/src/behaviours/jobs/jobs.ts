@@ -70,11 +70,7 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
   const { state, environment } = processing;
   const stream = environment.jobStreams.streamFor(job.type, job.tenantId, job.bpmnProcessId);
   const withLease = stream?.withLease === true;
-  if (
-    stream === undefined ||
-    state.imports.isOnHold ||
-    (withLease && !state.featureLevel.has('ENGINE_OF_8_10'))
-  ) {
+  if (stream === undefined || state.imports.isOnHold) {
     notifyJobsAvailable(processing, job.type, job.tenantId);
     return;
   }
@@ -100,19 +96,19 @@ function pushOrNotify(processing: Processing, jobKey: Key, job: ValueOf<'JOB'>):
     withLease,
     lastAttempts: 'MIXED',
     isLastAttempt: false,
+    reportsDrained: false,
+    isDrained: false,
   });
   const variables = variablesOfJob(state, job, stream.fetchVariables);
   const secretPlaces = secretPlacesOfJob(state, job, stream.fetchVariables);
-  // The business id is added only once every broker can read that field. This matters because an undeliverable pushed job is
-  // written to the log in a YIELD command.
-  const hasBusinessId = stream.fetchesBusinessIds === true && state.featureLevel.has('ENGINE_OF_8_10');
-  const businessId = hasBusinessId ? businessIdOfJob(state, jobKey, job) : '';
+  const businessId = stream.fetchesBusinessIds === true ? businessIdOfJob(state, jobKey, job) : '';
   processing.afterCommit({
     kind: 'push-job',
     push: {
       key: jobKey,
       job: VALUE_TYPES.JOB.value.with(pushed, { variables, secretPlaces, businessId }),
       streamId: stream.streamId,
+      gatewayId: stream.gatewayId,
     },
   });
 }

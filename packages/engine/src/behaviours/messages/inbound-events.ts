@@ -10,8 +10,8 @@ import {
   type Key,
   type MessageValue,
   NO_KEY,
-  OUTDATED_INBOUND_EVENT,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -30,7 +30,6 @@ const FINGERPRINTS = new WeakMap<object, string>();
 
 /** Returns the fingerprint of an element's inbound connector settings, or an empty string if it has no such settings. */
 export function fingerprintOf(state: EngineState, processDefinitionKey: Key, elementId: string): string {
-  if (!state.featureLevel.has('ENGINE_OF_8_10')) return '';
   const properties = state.processModel(processDefinitionKey).inboundProperties.get(elementId);
   if (properties === undefined) return '';
   const fingerprint = FINGERPRINTS.get(properties) ?? inboundFingerprintOf(properties);
@@ -84,8 +83,5 @@ export function outdatedEventRejection(
   if (known?.tenantId !== tenantId) return undefined;
   const latest = state.latestProcess(known.bpmnProcessId, tenantId);
   if (latest === undefined || latest.deleting || latest.value.version <= known.version) return undefined;
-  return new Rejection(
-    'INVALID_STATE',
-    `Expected to publish the event of an inbound connector, but ${OUTDATED_INBOUND_EVENT}`,
-  );
+  return new Rejection('INVALID_STATE', errorMessageOf('OUTDATED_INBOUND_EVENT'));
 }

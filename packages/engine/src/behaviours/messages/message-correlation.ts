@@ -84,9 +84,9 @@ export function passUnbufferedMessageOn(processing: Processing, ended: MessageSu
   const { state } = processing;
   const { processInstanceKey, messageKey } = ended.value;
   const isRemote = partitionOfKey(processInstanceKey) !== state.partitionId;
-  // If commands between partitions are delivered exactly once, a subscription that is still correlating proves that its message
-  // was not consumed. At older feature levels, the message may have been consumed and only the acknowledgement lost.
-  const isUntaken = ended.correlating && state.featureLevel.has('EXACTLY_ONCE_DELIVERY');
-  if (isRemote && isUntaken && !state.messages.table.has(messageKey)) passMessageOn(processing, ended);
+  // Commands between partitions are delivered exactly once, so a subscription that is still correlating proves that its message
+  // was not consumed.
+  if (isRemote && ended.correlating && !state.messages.table.has(messageKey))
+    passMessageOn(processing, ended);
   else subscriptionHasEnded(processing, ended);
 }

@@ -10,7 +10,7 @@ import { publisherOf } from '../user-tasks/actors.js';
 import { endCorrelation, endCorrelationIfUnanswered } from './awaited-correlations.js';
 import { isMessageFor, outdatedEventRejection } from './inbound-events.js';
 import { correlate, sendToElement } from './message-correlation.js';
-import { canStartNow, messagesCanGiveBusinessIds, startByMessage } from './message-start-events.js';
+import { canStartNow, startByMessage } from './message-start-events.js';
 
 export interface Receivers {
   readonly waiting: readonly MessageSubscription[];
@@ -19,27 +19,14 @@ export interface Receivers {
 
 export function publicationRejection(processing: Processing, message: MessageValue): Rejection | undefined {
   return (
-    outdatedEventRejection(processing, message.inbound, message.tenantId) ??
-    businessIdRejection(processing, message)
+    outdatedEventRejection(processing, message.inbound, message.tenantId) ?? businessIdRejection(message)
   );
 }
 
 /** Returns a rejection if the message cannot be published with its business id (spec 36 §6). */
-function businessIdRejection(
-  processing: Processing,
-  { name, tenantId, businessId }: MessageValue,
-): Rejection | undefined {
-  if (businessId === '') return undefined;
-  const violation = businessIdViolation(businessId);
-  if (violation !== undefined) return new Rejection('INVALID_ARGUMENT', violation);
-  if (messagesCanGiveBusinessIds(processing)) return undefined;
-  if (processing.state.messageStartEventSubscriptions.ofMessage(tenantId, name).length === 0)
-    return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to publish the message '${name}' with a businessId, but it starts a process. With several partitions and ` +
-      `unique business ids, that is possible once all brokers have been upgraded`,
-  );
+function businessIdRejection({ businessId }: MessageValue): Rejection | undefined {
+  const violation = businessId === '' ? undefined : businessIdViolation(businessId);
+  return violation === undefined ? undefined : new Rejection('INVALID_ARGUMENT', violation);
 }
 
 /**

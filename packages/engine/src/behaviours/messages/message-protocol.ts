@@ -143,9 +143,7 @@ export function closedAcknowledgement(subscription: MessageSide, ownPartitionId:
 
 /** Builds the command that delivers a subscription's message to its element. */
 export function correlateCommand(subscription: MessageSide, state: EngineState): AnyProtocolCommand {
-  const buffered = state.featureLevel.has('GREVY_1_1')
-    ? state.messages.table.get(subscription.messageKey)
-    : undefined;
+  const buffered = state.messages.table.get(subscription.messageKey);
   return toProcessInstance(state.partitionId, 'CORRELATE', {
     publishedMs: buffered === undefined ? 0 : publishedMsOf(buffered.value),
     processInstanceKey: subscription.processInstanceKey,

@@ -33,7 +33,6 @@ interface Blocker {
 }
 
 export function mustBeQueued({ state }: Processing, message: MessageValue): boolean {
-  if (!state.featureLevel.has('GREVY_1_1')) return false;
   return state.messageQueues.headOf(message) !== undefined || blockerOf(state, message) !== undefined;
 }
 

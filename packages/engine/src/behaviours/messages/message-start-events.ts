@@ -37,18 +37,6 @@ export function canStartByMessage(
 }
 
 /**
- * Whether a start message may pass its business id to the new instance. If business ids must be unique and there are several
- * partitions, the id may have to be claimed from another partition. That needs the feature level `GREVY_1_1`.
- */
-export function messagesCanGiveBusinessIds({ environment, state }: Processing): boolean {
-  return (
-    environment.enforcesUniqueBusinessIds !== true ||
-    environment.partitionCount === 1 ||
-    state.featureLevel.has('GREVY_1_1')
-  );
-}
-
-/**
  * Whether a message can start an instance at this start event now. The message must match the event, and as far as this partition
  * knows, no other instance may hold its correlation key or its business id.
  */
@@ -61,7 +49,6 @@ export function canStartNow(
   if (offerToStart(processing, start, message) === undefined) return false;
   if (!canStartByMessage(processing, start.bpmnProcessId, correlationKey)) return false;
   if (businessId === '') return true;
-  if (!messagesCanGiveBusinessIds(processing)) return false;
   return (
     needsClaim(processing, businessId) || holderOfBusinessId(processing, start, businessId) === undefined
   );

@@ -103,7 +103,7 @@ function subscriptionOf(
     elementId: event.id,
     tenantId: value.tenantId,
     subscriptionPartitionId: subscriptionPartition(correlationKey, processing.environment.partitionCount),
-    businessId: state.featureLevel.has('ENGINE_OF_8_10') ? state.businessIdOf(value.processInstanceKey) : '',
+    businessId: state.businessIdOf(value.processInstanceKey),
     fingerprint: fingerprintOf(state, value.processDefinitionKey, event.id),
     publishedMs: 0,
   };

@@ -3,15 +3,17 @@
  * (spec 12 §12.12, spec 14 §4).
  */
 import {
+  type AnyRecord,
+  type CommandIntentOf,
+  type CommandRequest,
   DEFAULT_TENANT_ID,
   DISTRIBUTED_VALUE_TYPES,
+  type DistributedValueType,
   EMPTY_COMMAND_VALUE,
+  type Key,
   NO_KEY,
   partitionOfKey,
-  type AnyRecord,
-  type CommandRequest,
-  type DistributedValueType,
-  type Key,
+  VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
@@ -64,6 +66,21 @@ export function otherPartitions(processing: Processing): readonly number[] {
 
 function isDistributable(valueType: string): valueType is DistributedValueType {
   return DISTRIBUTABLE.has(valueType);
+}
+
+/** Returns a function that distributes the steps of an operation on all partitions, each with a new value of the given fields. */
+export function stepDistributor<V extends 'IMPORT' | 'PURGE' | 'SCALE'>(valueType: V) {
+  return (
+    processing: Processing,
+    intent: CommandIntentOf<V>,
+    key: Key,
+    fields: Partial<ValueOf<V>>,
+    targets?: readonly number[],
+  ): void => {
+    const commandValue = { type: valueType, value: VALUE_TYPES[valueType].value.create(fields) };
+    // The cast is safe, because the value was created by the description of its own type.
+    distribute(processing, key, { valueType, intent, commandValue } as DistributedCommand, targets);
+  };
 }
 
 /** Acknowledges a distributed command to the partition that sent it. The acknowledgement is sent after the commit. */

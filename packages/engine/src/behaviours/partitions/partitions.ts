@@ -10,7 +10,7 @@ interface Partition {
 
 /** Returns the number of partitions, including partitions that are still being added. */
 export function currentPartitionCount({ state, environment }: Partition): number {
-  return Math.max(environment.partitionCount, state.scaling.status.partitionCount);
+  return Math.max(environment.partitionCount, state.scaling.value.partitionCount);
 }
 
 /**
@@ -18,7 +18,7 @@ export function currentPartitionCount({ state, environment }: Partition): number
  * state. Only partition 1 and the newest partitions know the latest count.
  */
 export function readyPartitionCount({ state, environment }: Partition): number {
-  return Math.max(environment.partitionCount, state.scaling.status.readyPartitionCount);
+  return Math.max(environment.partitionCount, state.scaling.value.readyPartitionCount);
 }
 
 export function isAddedPartition({ environment }: Partition): boolean {
@@ -35,5 +35,5 @@ export function isReadyPartition(partition: Partition): boolean {
 
 /** Whether definitions and cluster variables may be missing here, because they are still being copied. */
 export function awaitsDefinitions(partition: Partition): boolean {
-  return isAddedPartition(partition) && !partition.state.scaling.status.hasDefinitions;
+  return isAddedPartition(partition) && !partition.state.scaling.value.hasDefinitions;
 }

@@ -2,8 +2,9 @@
  * Which elements a client may activate directly: as start instruction of a new process instance, or by modifying a
  * running one (check 8 of spec 10 §3.1, check 4 of spec 11 §11.16.1).
  */
-import type { FlowNode, FlowScope, SequenceFlow } from '@grevy/bpmn';
+import type { ExecutableProcess, FlowNode, FlowScope, SequenceFlow } from '@grevy/bpmn';
 import { BPMN_ELEMENT_TYPES, type BpmnElementType } from '@grevy/protocol';
+import { invariant } from '../../failure.js';
 
 const UNSUPPORTED_TYPES: ReadonlySet<BpmnElementType> = new Set([
   'START_EVENT',
@@ -33,4 +34,14 @@ export function flowScopesOf(element: FlowNode | SequenceFlow): readonly FlowSco
   let scope = element.flowScope;
   for (; scope.elementType !== 'PROCESS'; scope = scope.flowScope) scopes.unshift(scope);
   return [scope, ...scopes];
+}
+
+/** Returns the element that a validated instruction activates. */
+export function activatedElement(process: ExecutableProcess, elementId: string): FlowNode {
+  const element = process.elementsById.get(elementId);
+  invariant(
+    element !== undefined && element.elementType !== 'SEQUENCE_FLOW',
+    `Expected element '${elementId}' to exist`,
+  );
+  return element;
 }

@@ -8,12 +8,9 @@ export type Actor = Pick<UserTaskActorValue, 'username' | 'source'>;
 
 export const NO_ACTOR: Actor = { username: '', source: 'NONE' };
 
-/**
- * Returns the sender of the current command as an actor. The username is empty if the sender is a client application. No actor is
- * returned while the cluster is below the feature level that records actors.
- */
-export function senderOf({ command: { sender }, state }: Processing): Actor {
-  if (sender === undefined || !state.featureLevel.has('HARDENING')) return NO_ACTOR;
+/** Returns the sender of the current command as an actor. The username is empty if the sender is a client application. */
+export function senderOf({ command: { sender } }: Processing): Actor {
+  if (sender === undefined) return NO_ACTOR;
   return { username: sender.kind === 'user' ? sender.name : '', source: 'SENDER' };
 }
 
@@ -29,7 +26,7 @@ export function publisherOf(processing: Processing, { inbound }: MessageValue): 
  */
 export function completerOf({ processing, process, value }: ElementContext, assignee: string): Actor {
   const { state, command } = processing;
-  if (command.sender !== undefined || !state.featureLevel.has('HARDENING')) return senderOf(processing);
+  if (command.sender !== undefined) return senderOf(processing);
   const isNeeded = process.readsCompleters || state.taskCompletions.has(value.processInstanceKey);
   return isNeeded ? { username: assignee, source: 'ASSIGNEE' } : NO_ACTOR;
 }

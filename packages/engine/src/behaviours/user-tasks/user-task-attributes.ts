@@ -1,6 +1,8 @@
 /** The attributes of a user task that updates and corrections change (spec 31 §2, §4). */
 import { parseDateTime } from '@grevy/bpmn';
 import {
+  epochMsOfTaskDate,
+  type RestoredElement,
   USER_TASK_ATTRIBUTES,
   USER_TASK_PRIORITY,
   type UserTaskAttributes,
@@ -17,8 +19,24 @@ export function withAttributes(
   return { ...task, ...Object.fromEntries(given.map((name) => [name, source[name]])) };
 }
 
+/** Returns a new task with the attributes that it had in the instance that is being restarted. */
+export function withRestoredAttributes(
+  created: UserTaskValue,
+  { assignee, tasks: [task = created], keptAttributes }: RestoredElement,
+): UserTaskValue {
+  // The history has a follow-up date without its offset, so the model's text is kept if it means the same time.
+  const isSameFollowUp = epochMsOfTaskDate(created.followUpDate) === epochMsOfTaskDate(task.followUpDate);
+  const names = keptAttributes.filter((name) => name !== 'followUpDate' || !isSameFollowUp);
+  return withAttributes({ ...created, assignee: assignee || created.assignee }, task, names);
+}
+
 export function differingAttributes(a: UserTaskAttributes, b: UserTaskAttributes): readonly string[] {
   return USER_TASK_ATTRIBUTES.filter((name) => JSON.stringify(a[name]) !== JSON.stringify(b[name]));
+}
+
+/** Clients read the dates of a task in a normalized form, so a condition compares them as points in time. */
+export function meaningOfAttribute(name: string, value: unknown): unknown {
+  return name === 'dueDate' || name === 'followUpDate' ? epochMsOfTaskDate(String(value)) : value;
 }
 
 /** Validates the attributes that a client has sent. Returns the reason for a rejection, or undefined if they are valid. */

@@ -14,6 +14,7 @@ import {
   type UserTaskValue,
   type ValueOf,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { ElementContext } from '../../elements/element.js';
 import { requestCompletion } from '../../elements/transitions.js';
 import { invariant } from '../../failure.js';
@@ -24,7 +25,7 @@ import type { ChangingState, UserTask } from '../../state/user-tasks.js';
 import { NO_ACTOR, writeActor, type Actor } from './actors.js';
 import { storeResult } from '../events/event-triggers.js';
 import { startNextTaskListener } from './task-listeners.js';
-import { differingAttributes } from './user-task-attributes.js';
+import { differingAttributes, withRestoredAttributes } from './user-task-attributes.js';
 import type { UserTaskProperties } from './user-task-properties.js';
 import { mergeDocument } from '../variables/variables.js';
 
@@ -68,8 +69,8 @@ export function userTaskValue(
 
 export function createUserTask(context: ElementContext, properties: UserTaskProperties): void {
   const { processing, restored } = context;
-  const assigned = restored?.assignee ? { ...properties, assignee: restored.assignee } : properties;
-  beginChange(context, 'CREATING', userTaskValue(context, processing.newKey(), assigned, processing.now));
+  const task = userTaskValue(context, processing.newKey(), properties, processing.now);
+  beginChange(context, 'CREATING', restored === undefined ? task : withRestoredAttributes(task, restored));
 }
 
 /**
@@ -94,7 +95,7 @@ export function cancelUserTaskWithoutListeners(context: ElementContext): void {
 }
 
 function writeCanceling(processing: Processing, task: UserTask): void {
-  rejectRequest(processing, task, 'did not take effect, because the task was canceled');
+  rejectRequest(processing, task, 'TASK_CHANGE_CANCELED');
   // A task that is still being created names its future assignee, but has not been assigned yet. The assignee is cleared, so that
   // this user does not get the right to read the canceled task.
   const value = task.state === 'CREATING' ? { ...task.value, assignee: '' } : task.value;
@@ -138,7 +139,7 @@ export function denyChange(processing: Processing, task: UserTask, deniedReason:
       change.variableDocumentKey,
       variableDocumentOf(task),
     );
-  rejectRequest(processing, task, `was denied by Task Listener. Reason to deny: '${deniedReason}'`);
+  rejectRequest(processing, task, 'TASK_CHANGE_DENIED', deniedReason);
 }
 
 function proceed(context: ElementContext): boolean {
@@ -230,13 +231,14 @@ function writeAndRespond(
 function rejectRequest(
   processing: Processing,
   { state, value: { userTaskKey } }: UserTask,
-  outcome: string,
+  kind: 'TASK_CHANGE_CANCELED' | 'TASK_CHANGE_DENIED',
+  deniedReason = '',
 ): void {
   if (!canBeDenied(state)) return;
   const request = processing.takeAwaitedResult(userTaskKey);
   if (request === undefined) return;
   const { name, command } = REQUESTED_CHANGES[state];
-  const reason = `${name} of the User Task with key '${keyToText(userTaskKey)}' ${outcome}`;
+  const reason = errorMessageOf(kind, name, keyToText(userTaskKey), deniedReason);
   processing.respondRejectedTo(request.requestId, command, 'INVALID_STATE', reason);
 }
 

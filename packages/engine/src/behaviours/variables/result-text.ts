@@ -25,11 +25,11 @@ export function resultText(
   errorType: ErrorType,
 ): JsonText | Failure {
   const result = toJson(value, {
-    ...VARIABLE_TEXTS,
     temporalText: (time) =>
       storedText(time, processing.state.processDefinitions.get(processDefinitionKey)?.value),
     keepsVariables: true,
     budget: processing.expressionBudget,
+    ...VARIABLE_TEXTS,
   });
   return result.ok ? (result.json as JsonText) : new Failure(errorType, result.failure);
 }

@@ -104,12 +104,8 @@ export function setListItem(
  * Whether a change to this list is written to the log as just the changed item, instead of the whole list. A list that exceeds
  * the batch size limit is deliberately written whole, so that the write fails and the list cannot grow further.
  */
-function isWrittenByItem({ state, environment }: Processing, { textLength }: JsonList): boolean {
-  return (
-    textLength >= MIN_ITEMWISE_LIST_LENGTH &&
-    textLength <= environment.limits.maxBatchBytes &&
-    state.featureLevel.has('ENGINE_OF_8_9')
-  );
+function isWrittenByItem({ environment }: Processing, { textLength }: JsonList): boolean {
+  return textLength >= MIN_ITEMWISE_LIST_LENGTH && textLength <= environment.limits.maxBatchBytes;
 }
 
 function writeVariable(

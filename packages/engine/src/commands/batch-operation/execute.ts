@@ -14,7 +14,7 @@ import type {
 import { messageOf } from '@grevy/protocol/message-of';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { CommandOrigin, Processing } from '../../kernel/processing.js';
-import { MAX_ERROR_MESSAGE_CHARACTERS } from '../../limits.js';
+import { limitedErrorMessage } from '../job/error-message.js';
 import type { CommandHandler } from '../handler.js';
 import { completeOwnPartition } from './complete-partition.js';
 import { operationFor, rejectInState } from './coordination.js';
@@ -125,7 +125,7 @@ function isMoveWithoutToken({ valueType, value }: AnyRecord): boolean {
 }
 
 function failed(reason: string): Outcome {
-  return { intent: 'FAILED', errorMessage: reason.slice(0, MAX_ERROR_MESSAGE_CHARACTERS) };
+  return { intent: 'FAILED', errorMessage: limitedErrorMessage(reason) };
 }
 
 function originOf(operation: BatchOperationCreationValue): CommandOrigin {

@@ -90,6 +90,8 @@ function migration(
     recreatedJobIds,
     replacedFormIds,
     updatedTaskIds,
+    rejectsConflicts,
+    acceptedConflictIds,
   }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
@@ -101,6 +103,9 @@ function migration(
     recreatedJobIds,
     replacedFormIds,
     updatedTaskIds,
+    reportsCompensations: rejectsConflicts,
+    rejectsConflicts,
+    acceptedConflictIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },

@@ -26,7 +26,7 @@ export const UNCONTROLLED_CLOCK = 'The time of this server cannot be moved (sett
 export function changeClock(intent: ClockChangeIntent): CommandHandler<'CLOCK'> {
   return {
     process(processing, command) {
-      const { setting } = processing.state.clock;
+      const setting = processing.state.clock.value;
       const changed = changedClock(setting, intent, command.value);
       if (!isDistributed(processing, command)) {
         changeForClient(processing, changed);

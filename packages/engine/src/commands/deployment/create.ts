@@ -2,12 +2,10 @@
  * DEPLOYMENT CREATE: turns resources into process definitions, decisions, forms and linked resources (spec 14 §2). A rejected
  * deployment is rolled back as a whole; the metadata of its valid resources appears only in the rejection.
  */
-import { NO_KEY } from '@grevy/protocol';
 import { clusterVariablesOf } from '../../behaviours/variables/camunda-variable.js';
 import { distribute, isDistributed } from '../../behaviours/partitions/command-distribution.js';
 import { StartTimerError } from '../../behaviours/events/start-timers.js';
 import { invariant } from '../../failure.js';
-import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { CommandHandler } from '../handler.js';
 import { createDistributedDeployment } from './create-distributed.js';
 import { deployResources, forgetModels, type DeploymentMetadata } from './deploy-resources.js';
@@ -47,7 +45,7 @@ export const createDeployment: CommandHandler<'DEPLOYMENT'> = {
     const deployed = { ...value, ...metadata, resources: [] };
     const key = processing.newEvent('DEPLOYMENT', 'CREATED', deployed);
     invariant(
-      [key, NO_KEY].includes(metadata.deploymentKey),
+      metadata.deploymentKey === key,
       'Expected the deployment to get the key that its versions record',
     );
     processing.respond('DEPLOYMENT', 'CREATED', key, deployed);
@@ -63,10 +61,6 @@ export const createDeployment: CommandHandler<'DEPLOYMENT'> = {
     if (error instanceof RejectedDeploymentError) {
       forgetModels(processing.state, error.metadata);
       processing.rejectWithValue({ ...value, ...error.metadata }, 'INVALID_ARGUMENT', error.message);
-      return true;
-    }
-    if (error instanceof UpgradeNotFinishedError) {
-      processing.rejectWithValue({ ...value, resources: [] }, 'INVALID_STATE', error.message);
       return true;
     }
     if (!(error instanceof StartTimerError)) return false;

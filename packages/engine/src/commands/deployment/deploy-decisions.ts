@@ -6,7 +6,6 @@ import type { DecisionRequirementsMetadata, DecisionValue } from '@grevy/protoco
 import type { Processing } from '../../kernel/processing.js';
 import { latestDecision, latestDecisionRequirements } from '../../state/latest-versions.js';
 import { isSameFile, type DmnResource, type NewVersions } from './deployed-resource.js';
-import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 import { keepsZeroSeconds } from './zero-seconds.js';
 
 export interface DeployedDecisions {
@@ -22,7 +21,6 @@ export function createDecisions(
 ): DeployedDecisions {
   const requirements = createRequirements(processing, resource, tenantId);
   const decisions = resource.model.decisions.map(({ id, name, versionTag }) => {
-    checkVersionTag(processing, resource.resourceName, versionTag);
     const latest = latestDecision(processing.state, id, tenantId);
     const decisionKey = processing.newKey();
     const decision: DecisionValue = {
@@ -60,7 +58,7 @@ function createRequirements(
     resourceName,
     checksum,
     tenantId,
-    keepsZeroSeconds: keepsZeroSeconds(processing.state, file),
+    keepsZeroSeconds: keepsZeroSeconds(file),
   };
   processing.state.decisionModels.remember(decisionRequirementsKey, model);
   const created = { ...requirements, resource };
@@ -82,13 +80,14 @@ export function findDuplicateDecisions(
   if (latest === undefined || !isSameFile(file, latest.value.resourceName, latest.value.checksum)) {
     return undefined;
   }
-  if (!latest.value.keepsZeroSeconds && keepsZeroSeconds(state, file)) return undefined;
+  if (!latest.value.keepsZeroSeconds && keepsZeroSeconds(file)) return undefined;
   const { resource: _, ...requirements } = latest.value;
   const decisions: DecisionValue[] = [];
   for (const { id, versionTag } of file.model.decisions) {
     const decision = latestDecision(state, id, tenantId);
     if (decision?.value.decisionRequirementsKey !== requirements.decisionRequirementsKey) return undefined;
-    if (lacksVersionTag(processing, decision.value.versionTag, versionTag)) return undefined;
+    // An older release has not stored the tag, so deploying the same file again creates a version that has it.
+    if (decision.value.versionTag !== versionTag) return undefined;
     decisions.push({ ...decision.value, duplicate: true });
   }
   return { requirements: { ...requirements, resourceName: file.resourceName, duplicate: true }, decisions };

@@ -3,7 +3,6 @@ import type { FormMetadata } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { latestForm, latestFormVersion } from '../../state/latest-versions.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
-import { checkVersionTag, lacksVersionTag } from './version-tags.js';
 
 /** Returns the latest version of the form if it came from the same file. */
 export function findDuplicateForm(
@@ -13,19 +12,10 @@ export function findDuplicateForm(
 ): FormMetadata | undefined {
   const latest = latestForm(processing.state, file.id, tenantId)?.value;
   if (latest === undefined || !isSameFile(file, latest.resourceName, latest.checksum)) return undefined;
-  if (lacksVersionTag(processing, latest.versionTag, file.versionTag)) return undefined;
-  const { formId, version, formKey, checksum, versionTag, deploymentKey } = latest;
-  return {
-    formId,
-    version,
-    formKey,
-    resourceName: file.resourceName,
-    checksum,
-    duplicate: true,
-    tenantId,
-    versionTag,
-    deploymentKey,
-  };
+  // An older release has not stored the tag, so deploying the same file again creates a version that has it.
+  if (latest.versionTag !== file.versionTag) return undefined;
+  const { resource: _, ...metadata } = latest;
+  return { ...metadata, resourceName: file.resourceName, duplicate: true };
 }
 
 export function createForm(
@@ -33,7 +23,6 @@ export function createForm(
   { id: formId, resourceName, checksum, resource, versionTag }: NamedResource,
   { tenantId, deploymentKey }: NewVersions,
 ): FormMetadata {
-  checkVersionTag(processing, resourceName, versionTag);
   const formKey = processing.newKey();
   const version = latestFormVersion(processing.state, formId, tenantId) + 1;
   const form = { formId, version, formKey, resourceName, checksum, tenantId, versionTag, deploymentKey };

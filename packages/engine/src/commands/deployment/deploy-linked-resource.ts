@@ -1,6 +1,5 @@
 /** Writes an RPA script or a generic file: RESOURCE CREATED for a new version (spec 30 §6.4). */
 import type { ResourceMetadata } from '@grevy/protocol';
-import { UpgradeNotFinishedError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import { tenantScoped } from '../../state/process-definition.js';
 import { isSameFile, type NamedResource, type NewVersions } from './deployed-resource.js';
@@ -27,10 +26,6 @@ export function createResource(
   { tenantId, deploymentKey }: NewVersions,
 ): ResourceMetadata {
   const { state } = processing;
-  if (!resourceName.endsWith('.rpa') && !state.featureLevel.has('GREVY_1_2'))
-    throw new UpgradeNotFinishedError(`The generic file '${resourceName}'`);
-  if (!state.featureLevel.has('ENGINE_OF_8_9'))
-    throw new UpgradeNotFinishedError(`The RPA script '${resourceName}'`);
   const resourceKey = processing.newKey();
   const version = (state.resourceVersions.get(tenantScoped(tenantId, resourceId))?.latestVersion ?? 0) + 1;
   const metadata = {

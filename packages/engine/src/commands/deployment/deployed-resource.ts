@@ -84,6 +84,8 @@ export interface ReadContext {
   /** The options for evaluating the expressions of start events. */
   readonly evaluation: ReadBpmnOptions;
   readonly meter: ReadMeter;
+  /** Does a part of the reading, or takes its result from the cache of files. The key names all else that it depends on. */
+  readonly cached: <Result>(key: readonly unknown[], read: () => Result) => Result;
   /** The files of this deployment that have already been accepted, before the current file. */
   readonly earlier: readonly DeployedResource[];
   /** Whether processes that would run in circles without ever waiting are accepted (spec 10 §7.6). */

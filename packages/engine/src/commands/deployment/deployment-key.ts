@@ -2,21 +2,20 @@
  * Predicts the key of a deployment. Each new resource version stores that key, but the engine generates it last, after the keys
  * of the versions and of their start timers (spec 14 §2.2). This file counts those keys in advance.
  */
-import { NO_KEY, type Key } from '@grevy/protocol';
+import type { Key } from '@grevy/protocol';
 import { planStartTimers } from '../../behaviours/events/start-timers.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { DeployedResource } from './deployed-resource.js';
 import type { Duplicates } from './duplicates.js';
 
-/** Returns the key that the deployment will get, or NO_KEY while some broker cannot store deployment keys. */
+/** Returns the key that the deployment will get. */
 export function upcomingDeploymentKey(
   { state }: Processing,
   resources: readonly DeployedResource[],
   duplicates: Duplicates,
   tenantId: string,
 ): Key {
-  if (!state.featureLevel.has('ENGINE_OF_8_9')) return NO_KEY;
   return state.keys.peek(
     resources.reduce((count, resource) => count + newKeyCount(state, resource, duplicates, tenantId), 0),
   );

@@ -53,7 +53,7 @@ export function findDuplicates(
   // A link with the binding type `deployment` finds only versions from the same deployment. If a resource has such a link,
   // existing versions are therefore reused only if they all come from one earlier deployment. Otherwise every resource gets a new
   // version.
-  const isBound = processing.state.featureLevel.has('ENGINE_OF_8_9') && resources.some(hasDeploymentBinding);
+  const isBound = resources.some(hasDeploymentBinding);
   return isBound && !areOfOneDeployment(duplicates) ? new Duplicates() : duplicates;
 }
 

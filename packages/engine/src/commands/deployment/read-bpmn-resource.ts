@@ -9,8 +9,18 @@ import {
 
 export function readBpmnResource(file: ResourceFile, context: ReadContext): BpmnResource | RejectedResource {
   const name = file.resourceName;
-  const { evaluation, meter } = context;
-  const read = readBpmn({ name, bytes: file.resource }, { ...evaluation, meter });
+  const { evaluation, meter, cached } = context;
+  const {
+    runtime,
+    variables,
+    isStored = false,
+    runsUserTasksAsJobs = false,
+    hasStartTimers = false,
+  } = evaluation;
+  const key = [name, runtime.zone, variables !== undefined, isStored, runsUserTasksAsJobs, hasStartTimers];
+  const read = cached(['bpmn', ...key], () =>
+    readBpmn({ name, bytes: file.resource }, { ...evaluation, meter }),
+  );
   if (!read.ok) return new RejectedResource(read.block, read.problems);
   const { processes, allProcessIds, semantics } = read;
   const ids = new Set(allProcessIds);
@@ -23,13 +33,13 @@ export function readBpmnResource(file: ResourceFile, context: ReadContext): Bpmn
   }
   const loops = context.allowsStraightThroughLoops
     ? undefined
-    : checkStraightThroughLoops(name, processes, meter);
+    : cached(['loops', ...key], () => checkStraightThroughLoops(name, processes, meter));
   if (loops !== undefined) return new RejectedResource(loops.block, loops.problems);
   return {
     kind: 'bpmn',
     ...file,
     processes,
     semantics,
-    computesTimes: computesTimes(file.resource),
+    computesTimes: cached(['times'], () => computesTimes(file.resource)),
   };
 }

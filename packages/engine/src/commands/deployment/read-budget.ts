@@ -3,6 +3,7 @@
  * timed, so a gateway, a partition and `grevy check` come to the same verdict.
  */
 import type { ReadMeter } from '@grevy/bpmn';
+import type { FileResults } from '@grevy/protocol/file-cache';
 import { BYTES_PER_READ_BUDGET, CHARACTERS_PER_FEEL_TOKEN, READ_BUDGET } from '../../limits.js';
 
 type Work = keyof typeof READ_BUDGET;
@@ -42,6 +43,7 @@ export class ReadBudget implements ReadMeter {
   #fileLimits: ReadLimits;
   /** The maximum values of `#spent` while the current file is read. */
   #ceilings: ReadLimits;
+  #evaluations = 0;
 
   constructor(
     deploymentBytes: number,
@@ -86,6 +88,7 @@ export class ReadBudget implements ReadMeter {
   }
 
   evaluationSteps(count: number): void {
+    this.#evaluations++;
     this.#spend('evaluationSteps', count);
   }
 
@@ -95,6 +98,28 @@ export class ReadBudget implements ReadMeter {
 
   errorCharacters(count: number): void {
     this.#reserve('errorCharacters', count);
+  }
+
+  /**
+   * Returns a cached result of `read`, and charges what it has cost. It reads again if that cost does not fit, which gives the
+   * exact error, or if start events were evaluated, because they depend on the clock and on cluster variables.
+   */
+  cached<Result>(results: FileResults, key: string, read: () => Result): Result {
+    const before = { ...this.#spent };
+    const evaluationsBefore = this.#evaluations;
+    const { result, cost, hasEvaluated, spentBefore } = results(key, () => ({
+      result: read(),
+      cost: mapLimits(this.#spent, (spent, work) => spent - before[work]),
+      hasEvaluated: this.#evaluations > evaluationsBefore,
+      spentBefore: before,
+    }));
+    const isNew = spentBefore === before;
+    if (isNew) return result;
+    const spent = mapLimits(cost, (amount, work) => before[work] + amount);
+    const excess = mapLimits(spent, (amount, work) => amount - this.#ceilings[work]);
+    if (hasEvaluated || Object.values(excess).some((amount) => amount > 0)) return read();
+    Object.assign(this.#spent, spent);
+    return result;
   }
 
   /**

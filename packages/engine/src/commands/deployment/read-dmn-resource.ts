@@ -9,9 +9,13 @@ import {
 } from './deployed-resource.js';
 
 export function readDmnResource(file: ResourceFile, context: ReadContext): DmnResource | RejectedResource {
-  const problems: DmnProblem[] = [];
-  const { meter } = context;
-  const read = readDmn(file.resource, { onProblem: (problem) => problems.push(problem), meter });
+  const { evaluation, meter, cached } = context;
+  const isStored = evaluation.isStored === true;
+  const { read, problems } = cached(['dmn', isStored], () => {
+    const found: DmnProblem[] = [];
+    const onProblem = (problem: DmnProblem) => found.push(problem);
+    return { read: readDmn(file.resource, { onProblem, meter, isStored }), problems: found };
+  });
   if (!read.ok) {
     const named = read.kind === 'UNEXPECTED' ? `'${file.resourceName}': ${read.failure}` : read.failure;
     return new RejectedResource(named, problems);
@@ -21,7 +25,7 @@ export function readDmnResource(file: ResourceFile, context: ReadContext): DmnRe
     kind: 'dmn',
     ...file,
     model: read.model,
-    computesTimes: computesTimes(file.resource),
+    computesTimes: cached(['times'], () => computesTimes(file.resource)),
   };
   return findDuplicateId(resource, context) ?? resource;
 }

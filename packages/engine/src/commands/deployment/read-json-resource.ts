@@ -69,7 +69,7 @@ type ReadObject =
 function readObject(bytes: Uint8Array): ReadObject {
   const text = decodeUtf8(bytes);
   if (text === undefined)
-    return { ok: false, problem: { message: 'Expected the file to be encoded in UTF-8' } };
+    return { ok: false, problem: { message: 'Expected the file to be encoded in UTF-8. Save it as UTF-8' } };
   const json = canonicalJson(text);
   switch (json.kind) {
     case 'value':

@@ -1,6 +1,7 @@
 /** Reads and checks every resource of a deployment; any error rejects the whole of it (spec 10 §7.1, spec 14 §2.1). */
 import { md5 } from '@noble/hashes/legacy.js';
 import { modelKindOf, type ReadBpmnOptions } from '@grevy/bpmn';
+import { resultsOf } from '@grevy/protocol/file-cache';
 import type { ValueOf } from '@grevy/protocol';
 import type { EngineEnvironment } from '../../kernel/environment.js';
 import {
@@ -63,9 +64,11 @@ export interface ReadFile {
   readonly rejection?: RejectedResource | undefined;
 }
 
-export interface ReadOptions extends Omit<ReadContext, 'earlier' | 'meter'> {
+export interface ReadOptions extends Omit<ReadContext, 'earlier' | 'meter' | 'cached'> {
   /** Overrides the default limits, `READ_BUDGET`. */
   readonly limits?: ReadLimits | undefined;
+  /** Whether each file has the budget of a deployment to itself, because the files need not be deployed together. */
+  readonly hasBudgetPerFile?: boolean;
 }
 
 /**
@@ -74,24 +77,32 @@ export interface ReadOptions extends Omit<ReadContext, 'earlier' | 'meter'> {
  */
 export function readEachResource(
   files: ValueOf<'DEPLOYMENT'>['resources'],
-  { limits, ...options }: ReadOptions,
+  { limits, hasBudgetPerFile = false, ...options }: ReadOptions,
 ): readonly ReadFile[] {
   const earlier: DeployedResource[] = [];
   const totalBytes = files.reduce((sum, { resource }) => sum + resource.length, 0);
-  const meter = new ReadBudget(totalBytes, limits);
-  const context = { ...options, earlier, meter };
-  const results = files.slice(0, meter.maxFiles + 1).map(({ resourceName, resource }): ReadFile => {
-    try {
-      meter.beginFile(resource.length);
-      const read = readResource({ resourceName, resource, checksum: md5(resource) }, context);
-      if (read instanceof RejectedResource) return { rejection: read };
-      earlier.push(read);
-      return { resource: read };
-    } catch (error) {
-      if (!(error instanceof BudgetExceededError)) throw error;
-      return { rejection: new ResourceOverBudget(resourceName, error.message) };
-    }
-  });
+  const shared = hasBudgetPerFile ? undefined : new ReadBudget(totalBytes, limits);
+  const results = files
+    .slice(0, (shared?.maxFiles ?? Infinity) + 1)
+    .map(({ resourceName, resource }): ReadFile => {
+      const meter = shared ?? new ReadBudget(resource.length, limits);
+      const known = resultsOf(resource);
+      const cached: ReadContext['cached'] = (key, read) => meter.cached(known, JSON.stringify(key), read);
+      try {
+        meter.beginFile(resource.length);
+        const checksum = known('checksum', () => md5(resource)).slice();
+        const read = readResource(
+          { resourceName, resource, checksum },
+          { ...options, earlier, meter, cached },
+        );
+        if (read instanceof RejectedResource) return { rejection: read };
+        earlier.push(read);
+        return { resource: read };
+      } catch (error) {
+        if (!(error instanceof BudgetExceededError)) throw error;
+        return { rejection: new ResourceOverBudget(resourceName, error.message) };
+      }
+    });
   // Models with the binding `deployment` must find their forms, decisions and processes in this deployment. Skip that check if
   // any file was rejected, because the missing target could be in that file.
   if (earlier.length < files.length) return results;

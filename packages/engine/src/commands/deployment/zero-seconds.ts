@@ -1,5 +1,4 @@
 /** Decides whether a new definition stores times as `08:15:00`; definitions of earlier releases store `08:15` (ADR 119). */
-import type { EngineState } from '../../state/engine-state.js';
 import type { BpmnResource, DmnResource } from './deployed-resource.js';
 
 /**
@@ -7,6 +6,6 @@ import type { BpmnResource, DmnResource } from './deployed-resource.js';
  * model that computes no times. For such a model, setting it would only create a needless new version on redeployment after an
  * upgrade.
  */
-export function keepsZeroSeconds(state: EngineState, file: BpmnResource | DmnResource): boolean {
-  return state.featureLevel.has('GREVY_1_2') && file.computesTimes;
+export function keepsZeroSeconds(file: BpmnResource | DmnResource): boolean {
+  return file.computesTimes;
 }

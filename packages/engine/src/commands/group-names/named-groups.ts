@@ -19,7 +19,7 @@ export function changedGroup(
   key: Key,
 ): NamedGroup | undefined {
   const groupId = groupIdIn(entity);
-  if (groupId === undefined || !state.featureLevel.has('HARDENING')) return undefined;
+  if (groupId === undefined) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
   // Skip the change if an older version created the group, so that the other partitions do not know its name yet. The command
   // GROUP_NAMES PUBLISH sends all such groups later.

@@ -10,11 +10,12 @@ import {
   type Key,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import { unmetExpectation } from '../expected-fields.js';
 import { distributeGroupNames } from '../group-names/change.js';
 import { changedGroup } from '../group-names/named-groups.js';
 import type { CommandHandler } from '../handler.js';
 import { inheritanceOf, trackDeletion } from './deleted-entries.js';
-import { violationOf } from './rules.js';
+import { formatEntity, violationOf } from './rules.js';
 
 const EVENTS = { CREATE: 'CREATED', UPDATE: 'UPDATED', DELETE: 'DELETED' } as const;
 
@@ -22,12 +23,18 @@ function changeIdentity<V extends IdentityValueType>(change: IdentityChange): Co
   return {
     process(processing, { value }) {
       const isExternal = 'isExternal' in value && value.isExternal;
-      const entity = entityOfValue(value);
+      const entity = entityOfValue({ ...value, expected: '' });
       const violation =
         violationOf(processing.state.identities, change, entity, isExternal) ??
-        inheritanceOf(processing.state, entity);
+        inheritanceOf(processing.state, value);
       if (violation !== undefined)
         return processing.rejectAndRespond(violation.rejectionType, violation.reason);
+      const unmet = unmetExpectation(`the ${formatEntity(entity)}`, {
+        expected: value.expected,
+        stored: processing.state.identities.get(idOfEntity(entity))?.value ?? {},
+        requested: value,
+      });
+      if (unmet !== undefined) return processing.rejectWith(unmet);
       const [valueType, intent, key, changed] = writeChange(processing, change, entity);
       if (change === 'DELETE') trackDeletion(processing, entity);
       const group = changedGroup(processing.state, change, entity, key);
@@ -101,9 +108,16 @@ function entityOfEvent(
     return { type, value: { ...value, authorizationKey: key } };
   if (type !== 'USER') return entity;
   if (stored?.type !== 'USER') return { type, value: { ...value, usernameUse: 'NONE' } };
-  const given = (name: keyof typeof value) => (value[name] === '' ? stored.value[name] : value[name]);
+  const given = (name: 'name' | 'email' | 'passwordHash') =>
+    value[name] === '' && !value.clearedFields.includes(name) ? stored.value[name] : value[name];
   return {
     type,
-    value: { ...value, name: given('name'), email: given('email'), passwordHash: given('passwordHash') },
+    value: {
+      ...value,
+      name: given('name'),
+      email: given('email'),
+      passwordHash: given('passwordHash'),
+      clearedFields: [],
+    },
   };
 }

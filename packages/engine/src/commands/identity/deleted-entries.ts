@@ -1,8 +1,16 @@
 /**
  * Tells whether a missing identity entry, such as a user, was deleted or never existed. This keeps deleted initial data from
- * being recreated (ADR 145), and a deleted user's name from being reused by accident (ADR 205).
+ * being recreated (ADR 145), and the ID of a deleted user or tenant from being reused by accident (ADR 205).
  */
-import { NO_KEY, qualifiedId, VALUE_TYPES, type IdentityEntity } from '@grevy/protocol';
+import {
+  entityOfValue,
+  type IdentityEntity,
+  type IdentityValue,
+  NO_KEY,
+  partiesOf,
+  VALUE_TYPES,
+} from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../../kernel/processing.js';
 import type { EngineState } from '../../state/engine-state.js';
 import { initialIdOf, TRACKING_ID } from '../../state/initial-entries.js';
@@ -12,7 +20,7 @@ import { formatChange, type Violation } from './rules.js';
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
   // A purge of all data also sets `lastDeletionKey`, so only deletions after the last purge count.
-  const hasDeletions = lastChangeKey !== NO_KEY && lastDeletionKey > purges.status.purgedKey;
+  const hasDeletions = lastChangeKey !== NO_KEY && lastDeletionKey > purges.value.purgedKey;
   return hasDeletions && !initialEntries.has(TRACKING_ID);
 }
 
@@ -25,36 +33,36 @@ export function trackDeletions(processing: Processing): void {
 }
 
 /**
- * Records that an identity entity was deleted. For a user it also stores the username, because the user's tasks and started
- * process instances remain under that name.
+ * Records that an identity entity was deleted. For a user or a tenant it also stores the ID, because tasks and process instances
+ * remain under that ID.
  */
 export function trackDeletion(processing: Processing, entity: IdentityEntity): void {
-  rememberEntries(processing, entity.type === 'USER' ? [initialIdOf(entity)] : []);
+  const { type, value } = entity;
+  const leavesData = type === 'USER' || (type === 'CONTAINER' && value.containerType === 'TENANT');
+  rememberEntries(processing, leavesData ? [initialIdOf(entity)] : []);
 }
 
 /**
- * Rejects a new user who would inherit the tasks or process instances of a deleted user with the same name. If an instance was
- * started under the name, such a user must have existed. A task proves less, because it can be assigned to a user who is created
- * later. So tasks cause a rejection only if the user's deletion is on record.
+ * Rejects a new user or tenant that would inherit the data of a deleted one with the same ID. If an instance was started under a
+ * username, such a user must have existed. A task proves less, because it can be assigned to a user who is created later. So
+ * tasks, like the possible use of a tenant ID, cause a rejection only if the deletion is on record.
  */
-export function inheritanceOf(
-  { initialEntries }: EngineState,
-  entity: IdentityEntity,
-): Violation | undefined {
-  const use = entity.type === 'USER' ? entity.value.usernameUse : 'NONE';
-  if (use === 'NONE' || (use === 'TASKS' && !initialEntries.has(initialIdOf(entity)))) return undefined;
+export function inheritanceOf({ initialEntries }: EngineState, value: IdentityValue): Violation | undefined {
+  const use = 'usernameUse' in value ? value.usernameUse : 'formerUse' in value ? value.formerUse : 'NONE';
+  const entity = entityOfValue(value);
+  const isProven = use === 'REQUESTS' || use === 'CERTAIN';
+  if (use === 'NONE' || (!isProven && !initialEntries.has(initialIdOf(entity)))) return undefined;
+  const kind = entity.type === 'USER' ? 'FORMER_USER' : 'FORMER_TENANT';
   return {
     rejectionType: 'ALREADY_EXISTS',
-    reason:
-      `Expected to ${formatChange('CREATE', entity)}, but a former user had that name, whose tasks and requests the new one would get. ` +
-      'Choose another username, or confirm that it is the same person (isSamePerson)',
+    reason: errorMessageOf(kind, formatChange('CREATE', entity)),
   };
 }
 
 export function rememberEntries(processing: Processing, ids: readonly string[]): void {
-  const { featureLevel, initialEntries } = processing.state;
+  const { initialEntries } = processing.state;
   const rememberedIds = [...new Set([TRACKING_ID, ...ids])].filter((id) => !initialEntries.has(id));
-  if (rememberedIds.length === 0 || !featureLevel.has('HARDENING')) return;
+  if (rememberedIds.length === 0) return;
   const value = VALUE_TYPES.IDENTITY_SETUP.value.create({ rememberedIds });
   processing.event('IDENTITY_SETUP', 'REMEMBERED', NO_KEY, value);
 }
@@ -67,10 +75,4 @@ export function rememberEntries(processing: Processing, ids: readonly string[]):
 export function wasDeleted({ initialEntries, identities }: EngineState, entity: IdentityEntity): boolean {
   if (initialEntries.has(initialIdOf(entity))) return true;
   return partiesOf(entity).some((id) => initialEntries.has(id) && identities.get(id) === undefined);
-}
-
-function partiesOf({ type, value }: IdentityEntity): readonly string[] {
-  if (type === 'AUTHORIZATION') return [qualifiedId(value.ownerType, value.ownerId)];
-  if (type !== 'MEMBERSHIP') return [];
-  return [qualifiedId(value.containerType, value.containerId), qualifiedId(value.memberType, value.memberId)];
 }

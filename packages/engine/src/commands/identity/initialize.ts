@@ -29,7 +29,7 @@ const DELETED = `it has been deleted, and stays deleted. ${WAY_BACK}`;
 const PERHAPS_DELETED = `it may have been deleted before the upgrade, and so is left out. ${WAY_BACK}`;
 
 export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
-  process(processing, { value: { entries, restoreToken } }) {
+  process(processing, { value: { entries, restoreToken, keepsToken } }) {
     const { state } = processing;
     const isFirstData = state.identities.summary.lastChangeKey === NO_KEY;
     const isUncertain = hasUntrackedDeletions(state);
@@ -77,13 +77,11 @@ export const initializeIdentities: CommandHandler<'IDENTITY_SETUP'> = {
       }
       seenIds.push(initialIdOf(entity));
     }
-    rememberEntries(processing, [...seenIds, ...tokenIds]);
+    rememberEntries(processing, keepsToken ? seenIds : [...seenIds, ...tokenIds]);
     distributeGroups(processing, created);
     const added = isFirstData ? [] : created;
-    if (state.featureLevel.has('HARDENING')) {
-      for (const entry of added)
-        processing.event('IDENTITY_SETUP', 'ADDED', NO_KEY, setupValue.create({ entries: [entry] }));
-    }
+    for (const entry of added)
+      processing.event('IDENTITY_SETUP', 'ADDED', NO_KEY, setupValue.create({ entries: [entry] }));
     const result = setupValue.create({ problems });
     processing.event('IDENTITY_SETUP', 'INITIALIZED', NO_KEY, result);
     processing.respond('IDENTITY_SETUP', 'INITIALIZED', NO_KEY, { ...result, entries: added });

@@ -6,7 +6,7 @@ import { IDENTITY_PAGE_BYTES } from '../../limits.js';
 import type { EngineState } from '../../state/engine-state.js';
 
 /**
- * Returns the next page of changed identity entries.
+ * Returns the next page of changed identity entries, with the IDs of the deleted ones.
  * @param leadership an ID that is unique to the current leader. If the query was last answered by another leader, all entries are
  * sent again, because that leader may have used the same keys for other changes.
  */
@@ -16,15 +16,20 @@ export function queryIdentities(
   query: IdentityQueryValue,
 ): IdentityQueryValue {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
-  const generation = `${leadership}/${lastDeletionKey}`;
+  const prefix = `${leadership}/`;
+  const generation = `${prefix}${lastDeletionKey}`;
+  const mayContinue =
+    query.generation === generation || (query.hasMore && query.generation.startsWith(prefix));
+  const deleted = mayContinue
+    ? identities.deletedAfter(Number(query.generation.slice(prefix.length)))
+    : undefined;
   const entries: IdentityEntry[] = [];
+  const page = { generation, entries, deletedIds: deleted ?? [] };
   let bytes = 0;
-  for (const [key, entry] of identities.changedAfter(
-    query.generation === generation ? query.lastKey : NO_KEY,
-  )) {
+  for (const [key, entry] of identities.changedAfter(deleted === undefined ? NO_KEY : query.lastKey)) {
     entries.push(entry);
     bytes += identityEntry.measureSize(entry);
-    if (bytes >= IDENTITY_PAGE_BYTES) return { generation, lastKey: key, entries, hasMore: true };
+    if (bytes >= IDENTITY_PAGE_BYTES) return { ...page, lastKey: key, hasMore: true };
   }
-  return { generation, lastKey: lastChangeKey, entries, hasMore: false };
+  return { ...page, lastKey: lastChangeKey, hasMore: false };
 }

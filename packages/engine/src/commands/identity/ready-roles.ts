@@ -27,6 +27,7 @@ import {
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
+import { changedSinceRead } from '../expected-fields.js';
 import { MAX_IDENTITY_ENTRIES } from '../../limits.js';
 import { guarded } from '../../permissions/guarded.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -46,16 +47,8 @@ export interface RolePlan {
 
 type Request = ReadyRoleValue & { readonly role: ReadyRoleId };
 
-export const grantReadyRole = changeReadyRole('GRANTED', ({ identities, featureLevel }, request) => {
+export const grantReadyRole = changeReadyRole('GRANTED', ({ identities }, request) => {
   const { ownerType, ownerId, role, scopes, isExternal } = request;
-  // A broker older than 1.6 does not know this role. It would deny the repairs that the role permits, and could not revoke the
-  // role.
-  if (role === 'support' && !featureLevel.has('GREVY_1_6')) {
-    return new Rejection(
-      'INVALID_STATE',
-      "Expected to grant the ready role 'support', but not every broker is upgraded to 1.6",
-    );
-  }
   if (!isExternal && !identityExists(identities, ownerType, ownerId)) {
     const obstacle = `the ${formatIdentity(ownerType, ownerId)} does not exist`;
     return new Rejection('NOT_FOUND', `Expected to grant the ready role '${role}', but ${obstacle}`);
@@ -83,7 +76,7 @@ function changeReadyRole(
       changes.map(([change]) => ({ permission: `AUTHORIZATION.${change}`, resourceId: ANY_RESOURCE })),
     process(processing, plan, { value }) {
       writeRolePlan(processing, plan);
-      const result = { ...value, scopes: plan.scopes };
+      const result = { ...value, scopes: plan.scopes, confirmedScopes: [] };
       processing.event('READY_ROLE', intent, NO_KEY, result);
       processing.respond('READY_ROLE', intent, NO_KEY, result);
     },
@@ -122,13 +115,12 @@ export function allAssignments(identities: Identities): readonly RoleAssignment[
 }
 
 /**
- * Whether the first ready role (a predefined set of permissions) is being granted, at feature level ENGINE_OF_8_10 or later. No
- * older role then needs the one-time upgrade that adds new permissions, so that upgrade is marked as done. If it ran later, it
- * would add back permissions that an administrator had removed.
+ * Whether the first ready role (a predefined set of permissions) is being granted. No older role then needs the one-time upgrade
+ * that adds new permissions, so that upgrade is marked as done. If it ran later, it would add back permissions that an
+ * administrator had removed.
  */
-function isFirstRoleOf8_10({ identities, featureLevel }: EngineState): boolean {
-  if (identities.summary.areReadyRolesUpgraded || !featureLevel.has('ENGINE_OF_8_10')) return false;
-  return allAssignments(identities).length === 0;
+function isFirstRole({ identities }: EngineState): boolean {
+  return !identities.summary.areReadyRolesUpgraded && allAssignments(identities).length === 0;
 }
 
 function writeUpgraded(processing: Processing): void {
@@ -159,15 +151,13 @@ export function planToGrant(identities: Identities, wanted: readonly RoleAssignm
 }
 
 function planToRevoke({ identities }: EngineState, request: Request): RolePlan | Rejection {
-  const { ownerType, ownerId, role, scopes } = request;
+  const { ownerType, ownerId, role, scopes, confirmedScopes } = request;
   const all = identities
     .ownedBy(qualifiedId(ownerType, ownerId))
     .flatMap((entity) => assignmentOfEntity(entity) ?? []);
   const ofRole = all.filter((each) => each.role === role);
   const isWhole = scopes.some(({ kind }) => kind === 'all');
-  const named = ofRole.filter(({ scope }) =>
-    scopes.some(({ kind, id }) => kind === scope.kind && id === scope.id),
-  );
+  const named = ofRole.filter(({ scope }) => isAmong(scopes, scope));
   // If the owner has the role for all processes, revoking it for a single process would have no effect, so that is rejected.
   if (!isWhole && named.length < scopes.length && ofRole.some(({ scope }) => scope.kind === 'all')) {
     return new Rejection(
@@ -181,6 +171,9 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
   const losesLastProcess =
     named.some(isForProcess) && !ofRole.some((each) => isForProcess(each) && !named.includes(each));
   const assignments = isWhole || losesLastProcess ? ofRole : named;
+  if (confirmedScopes.length > 0 && !assignments.every(({ scope }) => isAmong(confirmedScopes, scope))) {
+    return changedSinceRead(`the ready role '${role}'`, 'scopes');
+  }
 
   const stillNeeded = authorizationsOf(all.filter((each) => !assignments.includes(each)));
   const changes = [...authorizationsOf(assignments)].flatMap(([subject, given]): RolePlan['changes'] => {
@@ -196,8 +189,12 @@ function planToRevoke({ identities }: EngineState, request: Request): RolePlan |
   return { event: 'UNASSIGNED', assignments, changes, scopes: assignments.map(({ scope }) => scope) };
 }
 
+function isAmong(scopes: readonly RoleScope[], scope: RoleScope): boolean {
+  return scopes.some(({ kind, id }) => kind === scope.kind && id === scope.id);
+}
+
 export function writeRolePlan(processing: Processing, { event, assignments, changes }: RolePlan): void {
-  if (assignments.length > 0 && isFirstRoleOf8_10(processing.state)) writeUpgraded(processing);
+  if (assignments.length > 0 && isFirstRole(processing.state)) writeUpgraded(processing);
   for (const [change, value] of changes) writeChange(processing, change, { type: 'AUTHORIZATION', value });
   for (const { scope, ...assignment } of assignments) {
     const value = VALUE_TYPES.READY_ROLE.value.create({ ...assignment, scopes: [scope] });

@@ -93,7 +93,7 @@ export function formatChange(change: IdentityChange, entity: IdentityEntity): st
     : `remove the ${formatEntity(entity)} from the ${container}`;
 }
 
-function formatEntity({ type, value }: IdentityEntity): string {
+export function formatEntity({ type, value }: IdentityEntity): string {
   switch (type) {
     case 'USER':
       return formatIdentity(type, value.username);

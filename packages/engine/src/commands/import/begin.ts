@@ -104,7 +104,7 @@ export function otherBundle(
 function obstacleOf(processing: Processing): { readonly violation: string } | undefined {
   const { imports, purges } = processing.state;
   if (imports.isOnHold) return { violation: RUNNING[imports.status.hold] };
-  if (purges.status.clearedId > purges.status.completedId) return { violation: 'a purge is running' };
+  if (purges.value.clearedId > purges.value.completedId) return { violation: 'a purge is running' };
   return readyPartitionCount(processing) < currentPartitionCount(processing)
     ? { violation: 'partitions are being added' }
     : undefined;

@@ -16,12 +16,8 @@ import { publishedMsOf } from '../../state/buffered-message.js';
 
 const { value: claimValue } = VALUE_TYPES.BUSINESS_ID_CLAIM;
 
-export function mayHaveClaims({ environment, state }: Processing): boolean {
-  return (
-    environment.enforcesUniqueBusinessIds === true &&
-    environment.partitionCount > 1 &&
-    state.featureLevel.has('GREVY_1_1')
-  );
+export function mayHaveClaims({ environment }: Processing): boolean {
+  return environment.enforcesUniqueBusinessIds === true && environment.partitionCount > 1;
 }
 
 /**

@@ -7,35 +7,24 @@ import {
   NO_KEY,
   tooLargeFinding,
   VALUE_TYPES,
-  type CommandIntentOf,
   type EventIntentOf,
   type ImportFinding,
   type ImportValue,
-  type Key,
   type RecordOf,
 } from '@grevy/protocol';
 import {
   acknowledgeDistribution,
-  distribute,
   isDistributed,
+  stepDistributor,
 } from '../../behaviours/partitions/command-distribution.js';
 import { importFinding } from '../../import/findings.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
 
-export const { value: importValue } = VALUE_TYPES.IMPORT;
+export const importValue: typeof VALUE_TYPES.IMPORT.value = VALUE_TYPES.IMPORT.value;
 
-export function distributeImport(
-  processing: Processing,
-  intent: CommandIntentOf<'IMPORT'>,
-  key: Key,
-  fields: Partial<ImportValue>,
-  targets?: readonly number[],
-): void {
-  const commandValue = { type: 'IMPORT', value: importValue.create(fields) } as const;
-  distribute(processing, key, { valueType: 'IMPORT', intent, commandValue }, targets);
-}
+export const distributeImport = stepDistributor('IMPORT');
 
 /** Rejects an IMPORT command. The rejection record gets an empty value, so that it does not repeat all the imported data. */
 export function rejectImport(processing: Processing, reason: string): void {

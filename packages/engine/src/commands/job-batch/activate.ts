@@ -36,6 +36,7 @@ export const activateJobs: CommandHandler<'JOB_BATCH'> = {
       rootProcessInstanceKeys: value.fetchesBusinessIds ? rootsOf(processing, collected.jobs) : [],
       truncated: collected.tooLarge !== undefined,
       isLastAttempt: collected.isLastAttempt === true,
+      isDrained: value.reportsDrained && collected.isDrained === true,
     };
     processing.event('JOB_BATCH', 'ACTIVATED', key, activated);
     processing.respond('JOB_BATCH', 'ACTIVATED', key, activated);
@@ -80,6 +81,7 @@ interface CollectedJobs {
   /** The job at which collecting stopped because the batch would have become too large. */
   readonly tooLarge: LargeJob | undefined;
   readonly isLastAttempt?: true;
+  readonly isDrained?: true;
 }
 
 /** Collects the jobs to activate, by priority and then by key. A job that becomes activatable again keeps its old position. */
@@ -139,7 +141,7 @@ function collectJobs(processing: Processing, request: JobBatch, requestedAt: num
   // A gateway takes a batch that is not full to mean that no jobs are left. So if jobs were skipped, notify the gateways that
   // jobs are still available.
   if (skippedLastAttempts > 0 && jobs.length > 0) notifyJobsAvailable(processing, request.type);
-  return { keys, jobs, businessIds, tooLarge: undefined };
+  return { keys, jobs, businessIds, tooLarge: undefined, isDrained: true };
 }
 
 function raiseTooLargeIncident(processing: Processing, { key, job }: LargeJob): void {

@@ -76,7 +76,7 @@ export function refundActivation(processing: Processing, jobKey: Key, job: JobVa
   const { state, now } = processing;
   const activation = state.jobPolicies.recentActivations.take(jobKey);
   const queue = state.jobPolicies.queueOf(job);
-  if (activation === undefined || queue === undefined || !state.featureLevel.has('GREVY_1_2')) return;
+  if (activation === undefined || queue === undefined) return;
   const view = new QueueView(state, queue, now);
   for (const policy of view.limits.filter(({ limitKey }) => activation.limitKeys.includes(limitKey))) {
     const balance = view.reportOf(policy, true);

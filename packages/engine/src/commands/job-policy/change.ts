@@ -19,6 +19,7 @@ import {
   queueIdOf,
   type JobPolicies,
 } from '../../state/job-policies.js';
+import { unmetExpectation } from '../expected-fields.js';
 import type { CommandHandler } from '../handler.js';
 
 type Change = Exclude<CommandIntentOf<'JOB_POLICY'>, 'CONFIGURE'>;
@@ -33,7 +34,13 @@ export function changeJobPolicy(change: Change): CommandHandler<'JOB_POLICY'> {
         else writeChange(processing, change, key, value);
         acknowledgeDistribution(processing, command);
       } else if (isAccepted(processing, change, value)) {
-        processing.respond('JOB_POLICY', ...changeEverywhere(processing, change, value));
+        const unmet = unmetExpectation(`the job policy '${jobPolicyName(value)}'`, {
+          expected: value.expected,
+          stored: processing.state.jobPolicies.find(value) ?? emptyPolicy(value),
+          requested: value,
+        });
+        if (unmet !== undefined) return processing.rejectWith(unmet);
+        processing.respond('JOB_POLICY', ...changeEverywhere(processing, change, { ...value, expected: '' }));
       }
     },
   };

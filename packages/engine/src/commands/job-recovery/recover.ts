@@ -4,6 +4,7 @@ import { notifyJobsAvailable } from '../../behaviours/jobs/jobs.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { JOB_RECOVERY_STEP } from '../../limits.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { guarded, type NeededPermission, toUpdateInstance } from '../../permissions/guarded.js';
 import type { Job } from '../../state/job.js';
 import type { CommandHandler } from '../handler.js';
@@ -21,9 +22,8 @@ export const startJobRecovery = guarded<'JOB_RECOVERY', readonly NeededPermissio
       return job instanceof Rejection ? job : toUpdateInstance(job);
     }
     if (processInstanceKey === NO_KEY) return [];
-    const instance = processing.state.elementInstances.get(processInstanceKey);
-    if (instance?.value.bpmnElementType === 'PROCESS' && processing.isAuthorizedFor(instance.value.tenantId))
-      return toUpdateInstance(instance);
+    const instance = findProcessInstance(processing, processInstanceKey);
+    if (instance !== undefined) return toUpdateInstance(instance);
     return notFound(
       `Expected to retry process instance with key '${keyToText(processInstanceKey)}', but no such process instance was found`,
     );
@@ -50,12 +50,16 @@ export const continueJobRecovery: CommandHandler<'JOB_RECOVERY'> = {
 function step(processing: Processing, key: Key, recovery: JobRecoveryValue): void {
   const { state } = processing;
   const announcedTypes = new Set<string>();
+  const deadlines = new Map(recovery.confirmedJobs.map(({ jobKey, deadline }) => [jobKey, deadline]));
   let examined = 0;
   let { count } = recovery;
   for (const { jobKey, cursor } of candidatesOf(state, recovery, key)) {
     const job = state.jobs.get(jobKey);
     const isChanged =
-      job !== undefined && isSelected(job, recovery) && !state.isBanned(job.value.processInstanceKey);
+      job !== undefined &&
+      isSelected(job, recovery) &&
+      (deadlines.size === 0 || deadlines.get(jobKey) === job.value.deadline) &&
+      !state.isBanned(job.value.processInstanceKey);
     if (++examined > JOB_RECOVERY_STEP.examinedJobs || (isChanged && !hasCapacityFor(processing, job)))
       return processing.followUpInNextBatch('JOB_RECOVERY', 'CONTINUE', key, { ...recovery, cursor, count });
     if (!isChanged) continue;
@@ -64,7 +68,7 @@ function step(processing: Processing, key: Key, recovery: JobRecoveryValue): voi
     if (!announcedTypes.has(job.value.type)) notifyJobsAvailable(processing, job.value.type);
     announcedTypes.add(job.value.type);
   }
-  const finished = { ...recovery, cursor: [], count };
+  const finished = { ...recovery, cursor: [], confirmedJobs: [], count };
   processing.event('JOB_RECOVERY', 'FINISHED', key, finished);
   const awaited = processing.takeAwaitedResult(key);
   if (awaited !== undefined)

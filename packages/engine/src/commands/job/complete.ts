@@ -6,6 +6,7 @@ import {
   assignBusinessIdOfCompletion,
   assignmentRejection,
 } from '../../behaviours/instances/business-ids.js';
+import { resolveJobIncident } from '../../behaviours/incidents/incidents.js';
 import { storeResult } from '../../behaviours/events/event-triggers.js';
 import { completeListener } from '../../behaviours/jobs/execution-listeners.js';
 import { checkLease } from '../../behaviours/jobs/job-leases.js';
@@ -27,6 +28,10 @@ import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from
  * too.
  */
 type Completed = KeyedJob | UserTaskValue;
+
+const FAILED_STATES: readonly KeyedJob['state'][] = ['FAILED', 'ERROR_THROWN'];
+/** The other kinds of jobs need their worker's decision. */
+const SKIPPABLE_KINDS: readonly JobValue['jobKind'][] = ['BPMN_ELEMENT', 'EXECUTION_LISTENER'];
 
 const NO_ID_WITH_USER_TASK =
   'Expected to assign a business id with the completion of a job, but the key is that of a user task. Assign the id to the process instance instead';
@@ -67,9 +72,12 @@ function isUserTask(subject: Completed): subject is UserTaskValue {
 export function completeCheckedJob(
   processing: Processing,
   job: KeyedJob,
-  { variables, result, businessId }: JobValue,
+  { variables, result, businessId, ignoresLease }: JobValue,
 ): void {
-  if (!checkState(processing, job, 'complete', REPORTABLE_STATES)) return;
+  // An operator who acts in place of the worker may also complete a failed job. Retrying it first would hand it to a worker.
+  const skipsFailure =
+    ignoresLease && FAILED_STATES.includes(job.state) && SKIPPABLE_KINDS.includes(job.value.jobKind);
+  if (!skipsFailure && !checkState(processing, job, 'complete', REPORTABLE_STATES)) return;
   if (businessId !== '') {
     const rejection = assignmentRejection(
       processing,
@@ -83,8 +91,11 @@ export function completeCheckedJob(
     return completeAdHocJob(processing, key, { ...job.value, variables, result, businessId });
   if (job.value.jobKind === 'TASK_LISTENER')
     return completeTaskListenerJob(processing, key, { ...job.value, variables, result, businessId });
+  if (skipsFailure) resolveJobIncident(processing, key);
+  // Resolving an unhandled error gives the job its element's ID back.
+  const { value } = skipsFailure ? processing.state.jobs.getOrThrow(key) : job;
   const task = job.value.type === USER_TASK_JOB_TYPE ? jobBasedUserTask(processing, key) : undefined;
-  const completed = VALUE_TYPES.JOB.value.with(job.value, { variables, businessId });
+  const completed = VALUE_TYPES.JOB.value.with(value, { variables, businessId });
   assignBusinessIdOfCompletion(processing, completed);
   processing.event('JOB', 'COMPLETED', key, completed);
   processing.respond('JOB', 'COMPLETED', key, completed);

@@ -1,4 +1,4 @@
-/** Messages of failed jobs and thrown errors are cut, so that a stack trace cannot fill the log (spec 13 §3.2). */
+/** Error messages, such as those of failed jobs, are cut, so that a stack trace cannot fill the log (spec 13 §3.2). */
 import { MAX_ERROR_MESSAGE_CHARACTERS } from '../../limits.js';
 
 export function limitedErrorMessage(message: string): string {

@@ -9,7 +9,13 @@ import { isUndelivered } from '../../job-policies/undelivered.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { refundActivation } from '../job-permit/exchange.js';
 import { limitedErrorMessage } from './error-message.js';
-import { checkState, findJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
+import {
+  checkActivation,
+  checkState,
+  findJob,
+  REPORTABLE_STATES,
+  type KeyedJob,
+} from './job-precondition.js';
 
 export const failJob = guarded<'JOB', KeyedJob>({
   find: (processing, { key }) => findJob(processing, key, 'fail', 'cancel'),
@@ -17,6 +23,8 @@ export const failJob = guarded<'JOB', KeyedJob>({
   process(processing, job, { value, timestamp }) {
     if (!checkState(processing, job, 'fail', REPORTABLE_STATES)) return;
     if (!checkLease(processing, job, 'fail', value)) return;
+    // Only a gateway that yields an undelivered job gives a deadline.
+    if (value.deadline >= 0 && !checkActivation(processing, job, 'fail', value)) return;
     const { key } = job;
     const { retries, variables } = value;
     const retryBackoff = backoffOfFailure(processing, key, value);

@@ -1,5 +1,5 @@
 /** The checks that every job command runs first, with the rejection messages of spec 13 §3. */
-import { keyToText, type Key } from '@grevy/protocol';
+import { type JobValue, keyToText, type Key } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import type { Job, JobState } from '../../state/job.js';
@@ -48,6 +48,24 @@ export function checkState(
   processing.rejectAndRespond(
     'INVALID_STATE',
     `Expected to ${verb} job with key '${keyToText(job.key)}', but it is in state '${job.state}'`,
+  );
+  return false;
+}
+
+/**
+ * Returns whether a gateway's command about a job that it could not deliver is meant for the job's current activation, and rejects
+ * the command if not. Such a command may come late, and must not take the job from the worker that has activated it since.
+ */
+export function checkActivation(
+  processing: Processing,
+  job: KeyedJob,
+  verb: string,
+  command: JobValue,
+): boolean {
+  if (job.value.deadline === command.deadline && job.value.leaseToken === command.leaseToken) return true;
+  processing.rejectAndRespond(
+    'INVALID_STATE',
+    `Expected to ${verb} job with key '${keyToText(job.key)}', but it has been activated again since`,
   );
   return false;
 }

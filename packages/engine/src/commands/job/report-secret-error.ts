@@ -1,9 +1,8 @@
 /** JOB REPORT_SECRET_ERROR: a gateway could not give an activated job its secrets, so no worker has it (spec 36 §7). */
-import { keyToText } from '@grevy/protocol';
 import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { limitedErrorMessage } from './error-message.js';
-import { checkState, findJob, type KeyedJob } from './job-precondition.js';
+import { checkActivation, checkState, findJob, type KeyedJob } from './job-precondition.js';
 
 const VERB = 'report a secret error for';
 
@@ -12,11 +11,8 @@ export const reportSecretError = guarded<'JOB', KeyedJob>({
   needs: toUpdateInstance,
   process(processing, job, { value }) {
     if (!checkState(processing, job, VERB, ['ACTIVATED'])) return;
+    if (!checkActivation(processing, job, VERB, value)) return;
     const { key } = job;
-    if (job.value.deadline !== value.deadline || job.value.leaseToken !== value.leaseToken) {
-      const reason = `Expected to ${VERB} job with key '${keyToText(key)}', but it has been activated again since`;
-      return processing.rejectAndRespond('INVALID_STATE', reason);
-    }
     // Yielding leaves the job's retries unchanged. The incident below prevents the job from being activated again.
     processing.event('JOB', 'YIELDED', key, job.value);
     processing.respond('JOB', 'YIELDED', key, job.value);

@@ -1,8 +1,9 @@
 /** JOB UPDATE: changes the retries, the timeout and the priority of a job, all or nothing (spec 30 §11, spec 36 §3). */
-import { keyToText, upgradeNotFinishedMessage } from '@grevy/protocol';
+import { keyToText } from '@grevy/protocol';
 import { checkLeaseIfSent } from '../../behaviours/jobs/job-leases.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
+import { unmetExpectation } from '../expected-fields.js';
 import { findJob, type KeyedJob } from './job-precondition.js';
 import { findJobForRetries } from './update-retries.js';
 import { checkActivated, findJobForTimeout } from './update-timeout.js';
@@ -23,14 +24,17 @@ export const updateJob = guarded<'JOB', KeyedJob>({
     const changesRetries = changedAttributes.includes('retries');
     const changesTimeout = changedAttributes.includes('timeout');
     const changesPriority = changedAttributes.includes('priority');
-    // During a rolling upgrade, a command is normally rejected if it sets a field that older brokers lack. A priority of 0 equals
-    // the field's default and so would not count as set. The feature level is therefore checked here.
-    if (changesPriority && !processing.state.featureLevel.has('ENGINE_OF_8_10'))
-      return processing.rejectAndRespond('INVALID_STATE', upgradeNotFinishedMessage('The priority of a job'));
     if (!checkLeaseIfSent(processing, job, 'update', value)) return;
     if (changesTimeout && !checkActivated(processing, job)) return;
 
     const { key } = job;
+    const unmet = unmetExpectation(`job with key '${keyToText(key)}'`, {
+      expected: value.expected,
+      stored: job.value,
+      requested: changesPriority ? value : {},
+    });
+    if (unmet !== undefined) return processing.rejectWith(unmet);
+
     let updated = job.value;
     if (changesRetries) {
       updated = { ...updated, retries };

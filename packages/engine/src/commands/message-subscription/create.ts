@@ -21,8 +21,7 @@ export const createMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> =
       return;
     }
     const key = processing.newEvent('MESSAGE_SUBSCRIPTION', 'CREATED', value);
-    const { messages, featureLevel } = processing.state;
-    if (messages.receivedInFormerProcesses(value).length > 0 && featureLevel.has('GREVY_1_5'))
+    if (processing.state.messages.receivedInFormerProcesses(value).length > 0)
       processing.event('MESSAGE_SUBSCRIPTION', 'RECEIPTS_INHERITED', key, value);
     const correlated = correlateNextMessage(processing, { key, correlating: false, value, isSkipped: false });
     if (!correlated) send(processing, acknowledgement);

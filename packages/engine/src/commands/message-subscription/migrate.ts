@@ -2,23 +2,18 @@
  * MESSAGE_SUBSCRIPTION MIGRATE: moves a subscription to another process definition (spec 11 §11.21.2). The command is local or
  * distributed, so it may arrive twice, or after a message has already ended the subscription.
  */
-import { keyToText, type MessageSubscriptionValue } from '@grevy/protocol';
+import type { MessageSubscriptionValue } from '@grevy/protocol';
 import { acknowledgeDistribution, isDistributed } from '../../behaviours/partitions/command-distribution.js';
 import { correlateNextMessage } from '../../behaviours/messages/message-correlation.js';
 import type { EngineState } from '../../state/engine-state.js';
 import type { CommandHandler } from '../handler.js';
+import { findSubscription } from './find-subscription.js';
 
 export const migrateMessageSubscription: CommandHandler<'MESSAGE_SUBSCRIPTION'> = {
   process(processing, command) {
-    const { elementInstanceKey, messageName, bpmnProcessId, interrupting, fingerprint } = command.value;
-    const subscription = processing.state.messageSubscriptions.find(elementInstanceKey, messageName);
-    if (subscription === undefined) {
-      processing.reject(
-        'NOT_FOUND',
-        `Expected to migrate message subscription for element with key '${keyToText(elementInstanceKey)}' ` +
-          `and message name '${messageName}', but no such message subscription exists`,
-      );
-    } else {
+    const { bpmnProcessId, interrupting, fingerprint } = command.value;
+    const subscription = findSubscription(processing, command.value, 'migrate message subscription');
+    if (subscription !== undefined) {
       const migrated = { ...subscription.value, bpmnProcessId, interrupting, fingerprint };
       if (hasReceiptsToMigrate(processing.state, subscription.value, bpmnProcessId))
         processing.event('MESSAGE_SUBSCRIPTION', 'RECEIPTS_MIGRATED', subscription.key, migrated);
@@ -41,6 +36,6 @@ function hasReceiptsToMigrate(
   subscription: MessageSubscriptionValue,
   targetProcessId: string,
 ): boolean {
-  if (subscription.bpmnProcessId === targetProcessId || !state.featureLevel.has('HARDENING')) return false;
+  if (subscription.bpmnProcessId === targetProcessId) return false;
   return state.messages.markedFor(subscription, subscription.bpmnProcessId).length > 0;
 }

@@ -29,10 +29,8 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
       return;
     }
     const message = { ...value, deadline: timestamp + value.timeToLive };
-    const keepsPublisher = value.timeToLive > 0 && processing.state.featureLevel.has('GREVY_1_1');
-    const publishedBy = keepsPublisher ? publisherOf(processing, value) : '';
+    const publishedBy = value.timeToLive > 0 ? publisherOf(processing, value) : '';
     const key = processing.newEvent('MESSAGE', 'PUBLISHED', { ...message, publishedBy });
-    // The response has no publisher, because an older gateway could not read that field.
     processing.respond('MESSAGE', 'PUBLISHED', key, message);
     const receivers = receiversOf(processing, message);
     if (mustBeQueued(processing, message)) enqueueMessage(processing, key, message, receivers);

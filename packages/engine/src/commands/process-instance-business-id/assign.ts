@@ -2,15 +2,14 @@
 import { keyToText } from '@grevy/protocol';
 import { assignBusinessId, assignmentRejection } from '../../behaviours/instances/business-ids.js';
 import { notFound } from '../../kernel/rejection.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 
 export const assignProcessInstanceBusinessId = guarded<'PROCESS_INSTANCE_BUSINESS_ID', ElementInstance>({
   find(processing, { key }) {
-    const instance = processing.state.elementInstances.get(key);
-    const isFound =
-      instance?.value.bpmnElementType === 'PROCESS' && processing.isAuthorizedFor(instance.value.tenantId);
-    if (isFound) return instance;
+    const instance = findProcessInstance(processing, key);
+    if (instance !== undefined) return instance;
     return notFound(
       `Expected to assign a business id to process instance '${keyToText(key)}', but no such process instance was found`,
     );

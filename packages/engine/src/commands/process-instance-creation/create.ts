@@ -28,8 +28,8 @@ import type { CommandHandler } from '../handler.js';
 import { rejectConflict } from './conflict.js';
 import { repeatStart } from './repetition.js';
 import { checkingHandler } from './restart-check.js';
-import { InexactRestartError, isRestart, restartInstance } from './restart.js';
-import { retainBusinessId, retainedBusinessIdRejection } from './retained-business-ids.js';
+import { InexactRestartError, isRestart, lockConflictOf, restartInstance } from './restart.js';
+import { retainBusinessId, retainedBusinessIdConflict } from './retained-business-ids.js';
 import { runtimeInstructionViolation } from './runtime-instruction-rules.js';
 import { startInstructionViolation } from './start-instruction-rules.js';
 import { activateStartInstructions } from './start-instructions.js';
@@ -75,9 +75,10 @@ function creationHandler(
       'earlier' in target ? undefined : startRejection(processing, target, value.variables),
     process(processing, target, { value }) {
       if ('earlier' in target) return repeatStart(processing, target.earlier, value);
-      const retained = retainedBusinessIdRejection(processing, target, value);
-      if (retained instanceof Rejection) return processing.rejectWith(retained);
-      if (retained !== undefined) return rejectConflict(processing, value.restart, retained);
+      const obstacle =
+        lockConflictOf(processing, target, value) ?? retainedBusinessIdConflict(processing, target, value);
+      if (obstacle instanceof Rejection) return processing.rejectWith(obstacle);
+      if (obstacle !== undefined) return rejectConflict(processing, value.restart, obstacle);
       const created = create(processing, target, value);
       if (created === undefined) return;
       takeIdempotencyKey(processing, value, created.value);

@@ -7,6 +7,7 @@ import {
   VALUE_TYPES,
   type ValueOf,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { recordRepetition } from '../../behaviours/instances/idempotency-keys.js';
 import { joinWaitForResult } from '../../behaviours/instances/process-results.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -21,8 +22,7 @@ export function repeatStart(processing: Processing, earlier: IdempotencyKeyValue
   if (earlier.requestHash !== value.requestHash) {
     const rejection = new Rejection(
       'INVALID_ARGUMENT',
-      `Expected the idempotency key to be new or the request to be the same, but the key has started process instance ` +
-        `'${keyToText(processInstanceKey)}' with another request. Use a new key for a new instance`,
+      errorMessageOf('IDEMPOTENCY_KEY_REUSED', keyToText(processInstanceKey)),
     );
     const conflict = 'ALREADY_RESTARTED';
     return rejectConflict(processing, value.restart, { conflict, otherKey: processInstanceKey, rejection });

@@ -4,7 +4,7 @@
  * Invariant: every element and token exists before the first element continues, so that no scope completes and no join fires
  * early.
  */
-import { elementIn, type ExecutableProcess } from '@grevy/bpmn';
+import { type CatchEvent, elementIn, type ExecutableProcess } from '@grevy/bpmn';
 import { CAMUNDA_VARIABLE } from '@grevy/feel';
 import {
   documentEntries,
@@ -16,14 +16,26 @@ import {
   VALUE_TYPES,
   type CompletedActivity,
   type JsonDocument,
+  type Key,
   type RestartInstruction,
   type RestoredActivity,
   type RestoredElement,
   type SecretPlace,
+  type ValueOf,
 } from '@grevy/protocol';
 import { createSubscription } from '../../behaviours/events/compensation-subscriptions.js';
-import { subscribeToEvents } from '../../behaviours/events/event-subscriptions.js';
+import {
+  catchEventsOf,
+  evaluateAwaited,
+  subscribeToEvents,
+} from '../../behaviours/events/event-subscriptions.js';
+import { needsClaim } from '../../behaviours/instances/business-id-claims.js';
 import { startProcess } from '../../behaviours/instances/process-starts.js';
+import { canStartByMessage } from '../../behaviours/messages/message-start-events.js';
+import {
+  differingAttributes,
+  withRestoredAttributes,
+} from '../../behaviours/user-tasks/user-task-attributes.js';
 import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
 import { evaluateInputMappings } from '../../behaviours/variables/variable-mappings.js';
 import { deleteVariable, mergeLocal, setLocalVariable } from '../../behaviours/variables/variables.js';
@@ -31,7 +43,12 @@ import type { ElementContext } from '../../elements/element.js';
 import { continueActivation, continueAfterListener, continueCompletion } from '../../elements/lifecycle.js';
 import { isFlowNode, takeSequenceFlow, valueFor, writeActivated } from '../../elements/transitions.js';
 import { invariant, isFailure } from '../../failure.js';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
+import type { ProcessDefinition } from '../../state/process-definition.js';
 import { continuationViolation } from '../process-instance/element-guard.js';
+import { jobBasedUserTask } from '../user-task/requested-changes.js';
+import type { Conflict } from './conflict.js';
 
 type Restored = ElementContext & { readonly restored: RestoredElement };
 
@@ -49,6 +66,32 @@ export function isRestart({ sourceKey }: RestartInstruction): boolean {
   return sourceKey !== NO_KEY;
 }
 
+/** Returns the reason why a restarted instance cannot take the lock on its start message's correlation key, if there is one. */
+export function lockConflictOf(
+  processing: Processing,
+  { value: { bpmnProcessId } }: ProcessDefinition,
+  { businessId, tenantId, restart: { correlationKey } }: ValueOf<'PROCESS_INSTANCE_CREATION'>,
+): Conflict | Rejection | undefined {
+  if (correlationKey === '') return undefined;
+  const { state } = processing;
+  const expected = 'Expected the new instance to hold the correlation key of its start message';
+  if (!canStartByMessage(processing, bpmnProcessId, correlationKey)) {
+    const key =
+      state.messageStartEventSubscriptions.lockOn(bpmnProcessId, correlationKey)?.processInstanceKey ??
+      NO_KEY;
+    // Locks ignore the tenant, so the holder may be an instance that the sender must not learn of.
+    const otherKey = state.elementInstances.get(key)?.value.tenantId === tenantId ? key : NO_KEY;
+    const rejection = new Rejection('ALREADY_EXISTS', `${expected}, but another instance holds it`);
+    return { conflict: 'CORRELATION_KEY_TAKEN', otherKey, rejection };
+  }
+  return needsClaim(processing, businessId)
+    ? new Rejection(
+        'INVALID_ARGUMENT',
+        `${expected} and its unique business ID, but these belong to different partitions`,
+      )
+    : undefined;
+}
+
 /**
  * Restores the elements of a restarted instance.
  * @param root the new process instance, which has its initial variables but is not activated yet
@@ -61,13 +104,23 @@ export function restartInstance(root: ElementContext<ExecutableProcess>, restart
   const from = all.length === 0 ? 'BEGINNING' : 'CANCELLATION';
   const restarted = RESTART.create({
     ...{ processInstanceKey: key, sourceKey, from, hasFirstVariables, repeatedValues },
-    restoredProgress: processing.state.featureLevel.has('GREVY_1_7')
-      ? all.map(({ key, restored: { phase, completedListeners } }) => ({ key, phase, completedListeners }))
-      : [],
+    restoredProgress: all.map(({ key, restored: { phase, completedListeners } }) => ({
+      key,
+      phase,
+      completedListeners,
+    })),
     restoredActivities: restoreCompensations(all, restart.completedActivities),
     notice: restart.notice,
   });
   processing.event('PROCESS_INSTANCE_RESTART', 'RESTARTED', key, restarted);
+  if (restart.correlationKey !== '') {
+    const lock = {
+      processInstanceKey: key,
+      bpmnProcessId: value.bpmnProcessId,
+      correlationKey: restart.correlationKey,
+    };
+    processing.event('PROCESS_INSTANCE_RESTART', 'LOCK_RESTORED', key, RESTART.create(lock));
+  }
   if (from === 'CANCELLATION') {
     for (const scope of all) restoreTokens(scope);
     for (const element of all) continueElement(element);
@@ -222,4 +275,37 @@ function continueElement(context: Restored): void {
   if (restored.phase === 'BEFORE_INPUTS') continueActivation(context);
   else if (restored.phase === 'BEFORE_OUTPUTS') continueCompletion(context);
   else continueAfterListener(context);
+  const instance = processing.state.elementInstances.get(key);
+  if (instance?.state === 'ELEMENT_ACTIVATED') return restoreTaskOfJob(context, instance.jobKey);
+  // An element that stops at an incident or a listener subscribes in a later command, which knows only the model.
+  if (instance?.state === 'ELEMENT_ACTIVATING' && differsFromModel(context)) {
+    throw new InexactRestartError(
+      `Expected to restore the timers or the task of '${element.id}', but it would first stop at an incident or a listener`,
+    );
+  }
+}
+
+function differsFromModel({ restored, ...fresh }: Restored): boolean {
+  const isChanged = (event: CatchEvent) => {
+    const kept = restored.timers.find(({ elementId }) => elementId === event.id);
+    if (kept === undefined) return false;
+    const anew = evaluateAwaited(fresh, event);
+    if (isFailure(anew) || anew.kind !== 'timer') return true;
+    return anew.occurrence.repetitions !== kept.repetitions || anew.occurrence.dueDateMs < kept.dueDate;
+  };
+  return (
+    restored.endedEventIds.length + restored.keptAttributes.length > 0 ||
+    catchEventsOf(fresh.element).some(isChanged)
+  );
+}
+
+/** Repeats the changes of a job-based user task, whose job has the attributes from the model. */
+function restoreTaskOfJob({ processing, restored }: Restored, jobKey: Key): void {
+  const task = jobBasedUserTask(processing, jobKey);
+  if (task === undefined) return;
+  const changed = withRestoredAttributes(task, restored);
+  const changedAttributes = differingAttributes(task, changed);
+  if (changedAttributes.length === 0) return;
+  const intent = changedAttributes.includes('assignee') ? 'ASSIGNED' : 'UPDATED';
+  processing.event('USER_TASK', intent, jobKey, { ...changed, changedAttributes });
 }

@@ -2,7 +2,7 @@
  * If a retention period is configured, starting an instance reserves its business id for that period, like an idempotency key
  * (spec 30 §7.5).
  */
-import { keyToText, upgradeNotFinishedMessage, utf8Bytes, type ValueOf } from '@grevy/protocol';
+import { keyToText, utf8Bytes, type ValueOf } from '@grevy/protocol';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import {
@@ -15,14 +15,12 @@ import { Rejection } from '../../kernel/rejection.js';
 import type { ProcessDefinition } from '../../state/process-definition.js';
 import type { Conflict } from './conflict.js';
 
-export function retainedBusinessIdRejection(
+export function retainedBusinessIdConflict(
   processing: Processing,
   { value: definition }: ProcessDefinition,
   { businessId, restart }: ValueOf<'PROCESS_INSTANCE_CREATION'>,
-): Rejection | Conflict | undefined {
+): Conflict | undefined {
   if (!isRetained(processing, businessId)) return undefined;
-  if (!processing.state.featureLevel.has('GREVY_1_6'))
-    return new Rejection('INVALID_STATE', upgradeNotFinishedMessage('The retention of business IDs'));
   const { tenantId, bpmnProcessId, processDefinitionKey } = definition;
   const idempotencyHash = hashOf(businessId);
   const earlier = earlierStart(processing, {

@@ -1,10 +1,9 @@
 /** Starts a process instance at given elements instead of its start event (spec 10 §3.3, S14). */
 import { reachableFlows, type ExecutableProcess, type FlowNode, type SequenceFlow } from '@grevy/bpmn';
 import { NO_KEY, type ValueOf } from '@grevy/protocol';
-import { flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
+import { activatedElement, flowScopesOf } from '../../behaviours/tokens/activatable-elements.js';
 import { activateInScopes } from '../../behaviours/tokens/element-activation.js';
 import type { ElementContext } from '../../elements/element.js';
-import { invariant } from '../../failure.js';
 import { isJoin, takeFlowInto } from '../process-instance-modification/moves-onto-joins.js';
 
 type StartInstructions = ValueOf<'PROCESS_INSTANCE_CREATION'>['startInstructions'];
@@ -18,14 +17,7 @@ export function activateStartInstructions(
   root: ElementContext<ExecutableProcess>,
   instructions: StartInstructions,
 ): StartInstructions {
-  const elements = instructions.map(({ elementId }) => {
-    const element = root.process.elementsById.get(elementId);
-    invariant(
-      element !== undefined && element.elementType !== 'SEQUENCE_FLOW',
-      `Expected element '${elementId}' to exist`,
-    );
-    return element;
-  });
+  const elements = instructions.map(({ elementId }) => activatedElement(root.process, elementId));
   const distinct = [...new Set(elements)];
   const awaitedByJoin = new Map(
     distinct.filter(isJoin).map((join) => [join, awaitedFlows(root.process, join, distinct)]),

@@ -25,9 +25,7 @@ export function mapCatchEvents(migration: Migration, mapped: MappedInstance): Ca
       successor === undefined
         ? detached(mapped, event, targetId)
         : (changedEventType(event, successor) ?? merged(mapped, sourceIds.get(successor), event, successor));
-    // Earlier releases accept an invalid mapping instruction, so it is rejected only once all brokers have been upgraded. Until
-    // then, an instruction whose target is not an event of the element is ignored.
-    if (violation !== undefined && migration.isUpgraded) return violation;
+    if (violation !== undefined) return violation;
     if (successor === undefined) continue;
     mapping.set(event.id, successor);
     sourceIds.set(successor, event.id);

@@ -95,7 +95,7 @@ function targetCompensation(
   );
 }
 
-function boundaryEventOf(
+export function boundaryEventOf(
   { source }: Migration,
   subscription: CompensationSubscriptionValue,
 ): BoundaryEvent | undefined {

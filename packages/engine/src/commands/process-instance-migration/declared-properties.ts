@@ -16,6 +16,7 @@ import type {
   UserTaskForm,
 } from '@grevy/bpmn';
 import type { KeptPropertyName } from '@grevy/protocol';
+import { memoize } from '@grevy/protocol';
 import type { ExecutableElement } from '../../elements/element.js';
 
 /**
@@ -58,11 +59,13 @@ type Rules<Union> = { readonly [Key in KeyOf<Union>]: Rule<ValueAt<Union, Key>> 
 function declaredBy<Union extends object>(rules: Rules<Union>): (part: Union) => readonly Declaration[] {
   // TypeScript cannot follow that each rule gets the value of its own key.
   const entries = Object.entries(rules) as [keyof Union, Rule<unknown>][];
-  return (part) =>
+  // All items of a loop ask about the same parts of the model.
+  return memoize((part: Union) =>
     entries.flatMap(([key, rule]) => {
       const value: unknown = part[key];
       return typeof rule === 'string' || value === undefined || value === null ? [] : rule(value);
-    });
+    }),
+  );
 }
 
 const USER_TASK_RULES: Rules<UserTaskDefinition> = {

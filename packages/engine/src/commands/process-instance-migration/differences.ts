@@ -105,7 +105,6 @@ export function writeKeptDeclarations(
   keptDeclarations: readonly KeptDeclaration[],
 ): void {
   const { processing, key } = context;
-  if (!processing.state.featureLevel.has('GREVY_1_5')) return;
   if (JSON.stringify(keptDeclarations) === JSON.stringify(processing.state.instanceOf(key).keptDeclarations))
     return;
   processing.event('PROCESS_INSTANCE_MIGRATION', 'DECLARATIONS_KEPT', key, {

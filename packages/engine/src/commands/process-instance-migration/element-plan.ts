@@ -64,7 +64,6 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
   const work = planWork(migration, mapped, context);
   if (isViolation(work)) return work;
   return {
-    ...mapped,
     context,
     references,
     inputCollection,
@@ -72,6 +71,7 @@ export function planElement(migration: Migration, mapped: MappedInstance): Eleme
     tokens,
     compensations,
     startLock,
+    ...mapped,
     ...work,
     kept: [...subscriptions.differences, ...work.kept],
   };

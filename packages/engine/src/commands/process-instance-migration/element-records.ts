@@ -59,12 +59,7 @@ function noteFormerProcess(
   { processing, source, target }: Migration,
   { instance, context }: ElementPlan,
 ): void {
-  if (
-    context.element !== target ||
-    source.id === target.id ||
-    !processing.state.featureLevel.has('GREVY_1_5')
-  )
-    return;
+  if (context.element !== target || source.id === target.id) return;
   const earlier = instance.formerProcesses.filter(({ processId }) => processId !== source.id);
   processing.event('PROCESS_INSTANCE_MIGRATION', 'PROCESS_LEFT', context.key, {
     ...eventValue(context),

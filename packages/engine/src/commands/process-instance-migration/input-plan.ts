@@ -92,7 +92,7 @@ export function migrateInputs(context: ElementContext, { values, secretPlaces, d
     (name) => [name, variableOf(processing.state, value.flowScopeKey, name) ?? JSON_NULL] as const,
   );
   mergeLocal(processing, key, value, documentFromEntries([...values, ...uncovered]), secretPlaces);
-  if (dropped.length > 0 && processing.state.featureLevel.has('GREVY_1_5'))
+  if (dropped.length > 0)
     processing.event('PROCESS_INSTANCE_MIGRATION', 'INPUTS_DROPPED', key, {
       ...eventValue(context),
       droppedInputs: dropped,

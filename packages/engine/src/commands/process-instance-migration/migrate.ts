@@ -3,6 +3,7 @@
  * (spec 11 §11.21, spec 30 §8). Everything is checked before the first record is written.
  */
 import { keyToText, type ValueOf } from '@grevy/protocol';
+import { conflictRejectionOf } from '@grevy/protocol/migration-conflicts';
 import { resolveElementIncident } from '../../behaviours/incidents/incidents.js';
 import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
 import { startByBufferedMessageWithId } from '../../behaviours/messages/message-start-events.js';
@@ -21,7 +22,7 @@ import {
   planMigration,
   toMigrate,
 } from './migration-plan.js';
-import { withReport } from './migration-report.js';
+import { withImmediateEvents, withReport } from './migration-report.js';
 import { migrateModelVariables } from './model-variables.js';
 
 type MigrationValue = ValueOf<'PROCESS_INSTANCE_MIGRATION'>;
@@ -47,13 +48,32 @@ export const migrateProcessInstance = guarded<'PROCESS_INSTANCE_MIGRATION', Migr
   },
 });
 
+/** Plans a migration and its report. The conflicts in that report reject it if the command asks for that (spec 30 §8.11). */
+function planWithReport(
+  processing: Processing,
+  subject: MigrationSubject,
+  value: MigrationValue,
+): (MigrationPlan & { readonly report: MigrationValue }) | Rejection {
+  const plan = planMigration(processing, subject, value);
+  if (plan instanceof Rejection) return plan;
+  const report = withReport(value, plan);
+  const reason = conflictRejectionOf(
+    keyToText(subject.instance.key),
+    report.tokenConflicts,
+    value.acceptedConflictIds,
+  );
+  return value.rejectsConflicts && reason !== undefined
+    ? new Rejection('INVALID_STATE', reason)
+    : { ...plan, report };
+}
+
 /** Migrates the instance and returns the value for MIGRATED, or rejects the command and returns undefined. */
 export function migrateOrReject(
   processing: Processing,
   subject: MigrationSubject,
   value: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
 ): ValueOf<'PROCESS_INSTANCE_MIGRATION'> | undefined {
-  const plan = planMigration(processing, subject, value);
+  const plan = planWithReport(processing, subject, value);
   if (plan instanceof Rejection) {
     processing.rejectWith(plan);
     return undefined;
@@ -70,7 +90,7 @@ export function migrateOrReject(
   // instance.
   startByBufferedMessageWithId(processing, subject.instance.value);
   const { key } = subject.instance;
-  const migrated = withReport(value, plan);
+  const migrated = withImmediateEvents(plan.report, plan);
   processing.event('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   processing.respond('PROCESS_INSTANCE_MIGRATION', 'MIGRATED', key, migrated);
   return migrated;
@@ -82,8 +102,9 @@ export function checkLargeMigration(
   value: MigrationValue,
 ): MigrationValue | undefined {
   const subject = findMigrationSubject(processing, value);
-  const plan = subject instanceof Rejection ? subject : planMigration(processing, subject, value);
-  if (!(plan instanceof Rejection) && canBeSplit(processing, plan)) return withReport(value, plan);
+  const plan = subject instanceof Rejection ? subject : planWithReport(processing, subject, value);
+  if (!(plan instanceof Rejection) && canBeSplit(processing, plan))
+    return withImmediateEvents(plan.report, plan);
   const reason =
     `Unable to migrate process instance with key '${keyToText(value.processInstanceKey)}' ` +
     `as the size exceeds the maximum batch size.`;
@@ -97,7 +118,7 @@ export function checkLargeMigration(
  */
 function canBeSplit(processing: Processing, { migration, elements }: MigrationPlan): boolean {
   return (
-    canRepairInParts(processing, processing.state.instanceOf(migration.processInstanceKey)) &&
+    canRepairInParts(processing.state.instanceOf(migration.processInstanceKey)) &&
     elements.every(({ tokens, compensations }) =>
       processing.batch.hasCapacityFor(
         (2 * countTokens(tokens) + compensations.length) * COMPACT_RECORD_BYTES,
@@ -129,6 +150,6 @@ function continuesFailedMigration(
   return (
     processing.state.suspensions.repairs.get(instance.key)?.hasFailed === true &&
     instance.value.processDefinitionKey === targetDefinition.processDefinitionKey &&
-    canRepairInParts(processing, instance)
+    canRepairInParts(instance)
   );
 }

@@ -1,13 +1,9 @@
 /** Checks a migration and plans its records, without writing any (spec 30 §8). */
-import {
-  keyToText,
-  MOVED_SINCE_DRY_RUN,
-  upgradeNotFinishedMessage,
-  type Key,
-  type ValueOf,
-} from '@grevy/protocol';
+import { keyToText, type Key, type ValueOf } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { type NeededPermission, onProcess } from '../../permissions/guarded.js';
 import type { ElementInstance } from '../../state/element-instance.js';
 import { CONCURRENT_COMMAND, deferredStep, hasCommandInFlight } from './concurrent-commands.js';
@@ -25,7 +21,6 @@ import {
   unknownUserTask,
 } from './migration-rules.js';
 import { tokenConflictsOf } from './token-conflicts/token-conflicts.js';
-import { partThatNeedsUpgrade } from './upgrade-rules.js';
 
 export interface MigrationPlan {
   readonly migration: Migration;
@@ -51,7 +46,7 @@ export function findMigrationSubject(
     );
   }
   const duplicates = duplicateSources(value);
-  if (duplicates !== undefined) return duplicates;
+  if (duplicates !== undefined) return violated(instance, duplicates, 'INVALID_ARGUMENT');
   const targetDefinition = processing.state.processDefinitions.get(targetProcessDefinitionKey)?.value;
   if (targetDefinition?.tenantId === instance.value.tenantId) return { instance, targetDefinition };
   return notFound(
@@ -69,27 +64,29 @@ export function planMigration(
   value: ValueOf<'PROCESS_INSTANCE_MIGRATION'>,
 ): MigrationPlan | Rejection {
   const { state } = processing;
-  if (state.activeProcess(targetDefinition.processDefinitionKey) === undefined) {
-    return new Rejection(
-      'INVALID_STATE',
-      `Expected to migrate process instance '${keyToText(instance.key)}' but the target process definition ` +
-        `'${keyToText(targetDefinition.processDefinitionKey)}' has been deleted, and is draining.`,
+  const targetKey = targetDefinition.processDefinitionKey;
+  if (state.activeProcess(targetKey) === undefined)
+    return violated(
+      instance,
+      `the target process definition '${keyToText(targetKey)}' has been deleted, and is draining.`,
     );
-  }
   if (state.isBanned(instance.key)) return violated(instance, 'it is banned.');
   if (state.suspensions.repairs.has(instance.key))
     return violated(instance, 'an earlier migration or modification has not finished.');
   const migration = migrationOf(processing, instance.value.processDefinitionKey, value);
-  const plan =
+  const unknown =
     unknownElements(migration) ??
     unknownCatchEvent(migration) ??
     unknownJobElement(migration) ??
     unknownUserTask(migration) ??
-    unknownNativeTask(migration) ??
-    planInstance(migration, instance);
+    unknownNativeTask(migration);
+  if (unknown !== undefined) return violated(instance, unknown, 'INVALID_ARGUMENT');
+  const plan = planInstance(migration, instance);
   if (plan instanceof Rejection || value.fingerprint === '') return plan;
   const fingerprint = fingerprintOf(plan.elements, tokenConflictsOf(migration, plan.elements));
-  return fingerprint === value.fingerprint ? plan : violated(instance, MOVED_SINCE_DRY_RUN);
+  return fingerprint === value.fingerprint
+    ? plan
+    : new Rejection('INVALID_STATE', errorMessageOf('MOVED_SINCE_DRY_RUN', keyToText(instance.key)));
 }
 
 export function migrationOf(
@@ -114,33 +111,21 @@ export function migrationOf(
     recreatedJobIds: new Set(value.recreatedJobIds),
     replacedFormIds: new Set(value.replacedFormIds),
     updatedTaskIds: new Set(value.updatedTaskIds),
-    isUpgraded: state.featureLevel.has('ENGINE_OF_8_9'),
+    reportsCompensations: value.reportsCompensations,
   };
 }
 
-function violated({ key }: ElementInstance, violation: Violation): Rejection {
-  return new Rejection(
-    'INVALID_STATE',
-    `Expected to migrate process instance '${keyToText(key)}' but ${violation}`,
-  );
-}
-
-function findProcessInstance(processing: Processing, key: Key): ElementInstance | undefined {
-  const instance = processing.state.elementInstances.get(key);
-  if (instance?.value.bpmnElementType !== 'PROCESS') return undefined;
-  return processing.isAuthorizedFor(instance.value.tenantId) ? instance : undefined;
+function violated(
+  { key }: ElementInstance,
+  violation: Violation,
+  type: Rejection['type'] = 'INVALID_STATE',
+): Rejection {
+  return new Rejection(type, `Expected to migrate process instance '${keyToText(key)}' but ${violation}`);
 }
 
 function planInstance(migration: Migration, root: ElementInstance): MigrationPlan | Rejection {
-  const instance = `process instance '${keyToText(root.key)}'`;
   const elements = deferredStep(migration) ?? planElements(migration, root);
-  if (isViolation(elements)) return violated(root, elements);
-  const part = partThatNeedsUpgrade(migration, elements);
-  if (part === undefined) return { migration, elements };
-  return new Rejection(
-    'INVALID_STATE',
-    upgradeNotFinishedMessage(`The migration of ${instance}, with ${part},`),
-  );
+  return isViolation(elements) ? violated(root, elements) : { migration, elements };
 }
 
 function planElements(migration: Migration, root: ElementInstance): readonly ElementPlan[] | Violation {

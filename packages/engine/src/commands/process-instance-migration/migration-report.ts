@@ -26,19 +26,26 @@ export function withReport(
   const events = all.flatMap(({ elementId, property, kept, target }) =>
     isOfSubscription(property) ? { elementId, property, kept, target } : [],
   );
-  const jobs = all.flatMap(({ elementId, property, kept, target, remedy }) =>
-    property === 'JOB_TYPE' && remedy === 'RECREATE_JOB' ? { elementId, kept, target } : [],
-  );
   const properties = value.reportsKeptProperties ? distinct(all.map(reported)) : [];
-  const conflicts = value.reportsTokenConflicts ? tokenConflictsOf(migration, elements) : undefined;
+  const conflicts =
+    value.reportsTokenConflicts || value.rejectsConflicts ? tokenConflictsOf(migration, elements) : undefined;
   const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration)] : [];
   return {
     ...value,
     changedEvents: value.reportsChangedEvents ? distinct(events) : [],
-    changedJobs: value.reportsChangedJobs ? distinct(jobs) : [],
     keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),
     tokenConflicts: conflicts === undefined ? [] : distinct([...conflicts, ...leftOut]),
     fingerprint: conflicts === undefined ? '' : fingerprintOf(elements, conflicts),
+  };
+}
+
+/** Completes the report. This is a step of its own, because a condition may read the variables that the migration writes. */
+export function withImmediateEvents(
+  value: ProcessInstanceMigrationValue,
+  { elements }: MigrationPlan,
+): ProcessInstanceMigrationValue {
+  return {
+    ...value,
     immediateEvents: value.reportsImmediateEvents ? distinct(elements.flatMap(immediateEventsOf)) : [],
   };
 }

@@ -1,14 +1,12 @@
 /** The rules for a migration that do not depend on the instance's active elements (checks 2 and 4 of spec 11 §11.21.1). */
 import type { ExecutableProcess } from '@grevy/bpmn';
-import { keyToText, type ValueOf } from '@grevy/protocol';
+import type { ValueOf } from '@grevy/protocol';
 import { catchEventsOf } from '../../behaviours/events/event-subscriptions.js';
-import { Rejection } from '../../kernel/rejection.js';
-import { elementById, type Migration } from './migration.js';
+import { elementById, type Migration, type Violation } from './migration.js';
 
 export function duplicateSources({
-  processInstanceKey,
   mappingInstructions,
-}: ValueOf<'PROCESS_INSTANCE_MIGRATION'>): Rejection | undefined {
+}: ValueOf<'PROCESS_INSTANCE_MIGRATION'>): Violation | undefined {
   const seen = new Set<string>();
   const duplicates = new Set<string>();
   for (const { sourceElementId } of mappingInstructions) {
@@ -16,79 +14,44 @@ export function duplicateSources({
     seen.add(sourceElementId);
   }
   if (duplicates.size === 0) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the mapping instructions ` +
-      `contain duplicate source element ids '[${[...duplicates].join(', ')}]'.`,
-  );
+  return `the mapping instructions contain duplicate source element ids '[${[...duplicates].join(', ')}]'.`;
 }
 
-export function unknownElements(migration: Migration): Rejection | undefined {
-  const { source, target, targetIds, mapsEqualIds } = migration;
-  const named = [...targetIds.values()].filter((id) => id !== '' || !mapsEqualIds);
-  return (
-    unknownElement(migration, 'source', source, [...targetIds.keys()]) ??
-    unknownElement(migration, 'target', target, named)
-  );
-}
-
-export function unknownCatchEvent({
-  processInstanceKey,
+export function unknownElements({
+  source,
   target,
-  resubscribedIds,
-}: Migration): Rejection | undefined {
+  targetIds,
+  mapsEqualIds,
+}: Migration): Violation | undefined {
+  const named = [...targetIds.values()].filter((id) => id !== '' || !mapsEqualIds);
+  return unknownElement('source', source, [...targetIds.keys()]) ?? unknownElement('target', target, named);
+}
+
+export function unknownCatchEvent({ target, resubscribedIds }: Migration): Violation | undefined {
   if (resubscribedIds.size === 0) return undefined;
   const nodes = target.elements.filter((element) => element.elementType !== 'SEQUENCE_FLOW');
   const eventIds = new Set([target, ...nodes].flatMap(catchEventsOf).map(({ id }) => id));
   const unknown = [...resubscribedIds].find((id) => !eventIds.has(id));
   if (unknown === undefined) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the element with id '${unknown}' ` +
-      `cannot be resubscribed. It must be a message, timer, signal or conditional catch event of the target process definition.`,
-  );
+  return `the element with id '${unknown}' cannot be resubscribed. It must be a message, timer, signal or conditional catch event of the target process definition.`;
 }
 
-export function unknownJobElement({
-  processInstanceKey,
-  target,
-  recreatedJobIds,
-}: Migration): Rejection | undefined {
+export function unknownJobElement({ target, recreatedJobIds }: Migration): Violation | undefined {
   const unknown = [...recreatedJobIds].find((id) => elementById(target, id) === undefined);
   if (unknown === undefined) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the job of '${unknown}' ` +
-      `cannot be created anew. The target process definition has no element with this id.`,
-  );
+  return `the job of '${unknown}' cannot be created anew. The target process definition has no element with this id.`;
 }
 
-export function unknownUserTask({
-  processInstanceKey,
-  target,
-  replacedFormIds,
-}: Migration): Rejection | undefined {
+export function unknownUserTask({ target, replacedFormIds }: Migration): Violation | undefined {
   const unknown = [...replacedFormIds].find((id) => activityById(target, id)?.elementType !== 'USER_TASK');
   if (unknown === undefined) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the form of '${unknown}' ` +
-      `cannot be replaced. The target process definition has no user task with this id.`,
-  );
+  return `the form of '${unknown}' cannot be replaced. The target process definition has no user task with this id.`;
 }
 
-export function unknownNativeTask({
-  processInstanceKey,
-  target,
-  updatedTaskIds,
-}: Migration): Rejection | undefined {
+export function unknownNativeTask({ target, updatedTaskIds }: Migration): Violation | undefined {
   const unknown = [...updatedTaskIds].find((id) => !('task' in (activityById(target, id) ?? {})));
   if (unknown === undefined) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but the task '${unknown}' cannot be updated. ` +
-      `The target process definition has no native user task with this id. For a job-based task, create its job anew.`,
-  );
+  return `the task '${unknown}' cannot be updated. The target process definition has no native user task with this id. For a job-based task, create its job anew.`;
 }
 
 /** Returns the element with this id. For a multi-instance activity it returns the inner activity rather than the body. */
@@ -98,17 +61,11 @@ function activityById({ elementsById }: ExecutableProcess, id: string) {
 }
 
 function unknownElement(
-  { processInstanceKey }: Migration,
   side: 'source' | 'target',
   process: ExecutableProcess,
   elementIds: readonly string[],
-): Rejection | undefined {
+): Violation | undefined {
   const unknown = elementIds.find((id) => elementById(process, id) === undefined);
   if (unknown === undefined) return undefined;
-  return new Rejection(
-    'INVALID_ARGUMENT',
-    `Expected to migrate process instance '${keyToText(processInstanceKey)}' but mapping instructions contain ` +
-      `a non-existing ${side} element id '${unknown}'. ` +
-      `Elements provided in mapping instructions must exist in the ${side} process definition.`,
-  );
+  return `mapping instructions contain a non-existing ${side} element id '${unknown}'. Elements provided in mapping instructions must exist in the ${side} process definition.`;
 }

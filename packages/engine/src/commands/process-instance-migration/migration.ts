@@ -34,11 +34,8 @@ export interface Migration {
    * attributes that the target process has changed (spec 30 §8.8).
    */
   readonly updatedTaskIds: ReadonlySet<string>;
-  /**
-   * Whether all brokers support the newer kinds of migration. While it is false, only the migrations of spec 11 §11.21 are
-   * allowed, because an older broker could not replay the others (upgrade-rules.ts).
-   */
-  readonly isUpgraded: boolean;
+  /** Whether the conflicts include those of compensations. */
+  readonly reportsCompensations: boolean;
 }
 
 const UNREACHABLE_TYPES: readonly ExecutableElement['elementType'][] = [

@@ -49,6 +49,7 @@ export const MIGRATION_RULES = {
   'queued-messages': 'under way',
 
   'batch-operation-chunks': 'keys only',
+  'awaited-requests': 'keys only',
   'history-deletions': 'keys only',
   // The stored response is not migrated, because a repeated request with the same idempotency key must get the original response,
   // with the version that was started.

@@ -50,12 +50,6 @@ export function planUserTask(
       `A native user task must be mapped to a native user task.`
     );
   }
-  if (native.state !== 'CREATED' && !processing.state.featureLevel.has('HARDENING')) {
-    return (
-      `the user task of the active element with id '${source.id}' is in state '${native.state}'. ` +
-      `Please retry the migration when its task listeners are done, or when all brokers have been upgraded.`
-    );
-  }
   if (!migration.replacedFormIds.has(target.id)) return { task: native.value, replacesJob: false };
   const form = formInTarget(migration, context, native.value, target.task.form);
   if (isViolation(form)) return form;

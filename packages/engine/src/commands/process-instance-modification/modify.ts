@@ -2,10 +2,11 @@
  * PROCESS_INSTANCE_MODIFICATION MODIFY: a client activates and terminates elements of a running process instance
  * (spec 11 §11.16), and moves tokens (spec 30 §9).
  */
-import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
+import type { ExecutableProcess } from '@grevy/bpmn';
 import {
   documentEntries,
   keyToText,
+  NO_KEY,
   utf8Size,
   type ActivateInstruction,
   type JsonDocument,
@@ -13,7 +14,9 @@ import {
   type RecordOf,
   type ValueOf,
 } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { messageOf } from '@grevy/protocol/message-of';
+import { activatedElement } from '../../behaviours/tokens/activatable-elements.js';
 import {
   activateInScopes,
   AmbiguousScopeError,
@@ -26,13 +29,15 @@ import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
 import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
-import { invariant } from '../../failure.js';
 import { dryRun } from '../../kernel/dry-run.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound } from '../../kernel/rejection.js';
-import { COMPACT_RECORD_BYTES, MAX_ERROR_MESSAGE_CHARACTERS } from '../../limits.js';
+import { COMPACT_RECORD_BYTES } from '../../limits.js';
+import { limitedErrorMessage } from '../job/error-message.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { type ElementInstance, isTerminating } from '../../state/element-instance.js';
+import { changedSinceRead } from '../expected-fields.js';
 import type { CommandHandler } from '../handler.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
@@ -67,7 +72,7 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
   ModifiedInstances
 >({
   find(processing, { value }) {
-    const root = findProcessInstance(processing, value.processInstanceKey);
+    const root = findRoot(processing, value.processInstanceKey);
     if (root === undefined) {
       return notFound(
         `Expected to modify process instance but no process instance found with key '${keyToText(value.processInstanceKey)}'`,
@@ -88,6 +93,14 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
       processing.rejectAndRespond('INVALID_ARGUMENT', violation);
       return;
     }
+    // Only the keys of one partition tell which is newer, so a key from elsewhere must not pass as a high one.
+    const isOwn =
+      processing.state.elementInstances.get(value.maxSourceKey)?.value.processInstanceKey === root.key;
+    const isUnseen = (key: Key) => !isOwn || key > value.maxSourceKey;
+    if (value.maxSourceKey !== NO_KEY && resolved.moves.some(({ source }) => isUnseen(source.key)))
+      return processing.rejectWith(
+        changedSinceRead(`process instance with key '${keyToText(root.key)}'`, 'tokens'),
+      );
     if (value.activateInstructions.length + resolved.moves.length > 0) {
       const ending = whyEnding(root);
       if (ending !== undefined) {
@@ -145,8 +158,7 @@ function largeModificationViolation(
   const key = command.value.processInstanceKey;
   try {
     const [first] = dryRun(processing, (dry) => modifyProcessInstance.process(dry, command));
-    if (first?.recordType === 'COMMAND_REJECTION')
-      return first.rejectionReason.slice(0, MAX_ERROR_MESSAGE_CHARACTERS);
+    if (first?.recordType === 'COMMAND_REJECTION') return limitedErrorMessage(first.rejectionReason);
   } catch (error) {
     return rejectionReason(processing, command.value, error) ?? messageOf(error);
   }
@@ -154,7 +166,7 @@ function largeModificationViolation(
   const eachFits = [...activateInstructions, ...moveInstructions].every((each) =>
     fitsIntoPart(processing, each),
   );
-  if (eachFits && canRepairInParts(processing, processing.state.instanceOf(key))) return undefined;
+  if (eachFits && canRepairInParts(processing.state.instanceOf(key))) return undefined;
   return (
     `Unable to modify process instance with key '${keyToText(key)}' as the size exceeds the maximum batch size. ` +
     `Please reduce the size by splitting the modification into multiple commands.`
@@ -253,17 +265,11 @@ function whyEnding({ processing: { state }, process, key }: ElementContext): str
     : undefined;
 }
 
-function findProcessInstance(
-  processing: Processing,
-  processInstanceKey: Key,
-): ElementContext<ExecutableProcess> | undefined {
-  const { state } = processing;
-  const instance = state.elementInstances.get(processInstanceKey);
-  if (instance?.value.bpmnElementType !== 'PROCESS' || !processing.isAuthorizedFor(instance.value.tenantId)) {
-    return undefined;
-  }
+function findRoot(processing: Processing, instanceKey: Key): ElementContext<ExecutableProcess> | undefined {
+  const instance = findProcessInstance(processing, instanceKey);
+  if (instance === undefined) return undefined;
   const { key, value } = instance;
-  const process = state.modelOf(value);
+  const process = processing.state.modelOf(value);
   return { processing, process, element: process, key, value, elements: ELEMENTS };
 }
 
@@ -285,15 +291,6 @@ function activate(
   return { instruction: { ...instruction, ancestorScopeKeys }, element, scopeKey, source };
 }
 
-function activatedElement(process: ExecutableProcess, elementId: string): FlowNode {
-  const element = process.elementsById.get(elementId);
-  invariant(
-    element !== undefined && element.elementType !== 'SEQUENCE_FLOW',
-    `Expected element '${elementId}' to exist`,
-  );
-  return element;
-}
-
 /**
  * Returns the rejection reason for an error that was thrown while applying a modification, or undefined for an unexpected error.
  */
@@ -302,13 +299,8 @@ function rejectionReason(processing: Processing, value: Modification, error: unk
   const key = value.processInstanceKey;
   const processId = processing.state.elementInstances.get(key)?.value.bpmnProcessId ?? '';
   const prefix = `Expected to modify instance of process '${processId}' but`;
-  if (error instanceof AmbiguousScopeError) {
-    return (
-      `${prefix} it contains one or more activate instructions for an element that has a flow scope with more than ` +
-      `one active instance: '${error.scopeId}'. Can't decide in which instance of the flow scope the element should ` +
-      `be activated. Please specify an ancestor element instance key for this activate instruction.`
-    );
-  }
+  if (error instanceof AmbiguousScopeError)
+    return errorMessageOf('AMBIGUOUS_SCOPE', processId, error.scopeId);
   if (error instanceof MultiInstanceScopeError) {
     return (
       `${prefix} it contains one or more activate instructions that would result in the activation of ` +

@@ -19,8 +19,8 @@ import { RESUMING, SUSPENDING } from '../process-instance-suspension/change.js';
 const BY_THE_ENGINE = { actor: '', includesCalledInstances: false };
 
 /** Whether a repair can be applied in parts. That requires a suspension, which is impossible for a terminating instance. */
-export function canRepairInParts({ state }: Processing, instance: ElementInstance): boolean {
-  return state.featureLevel.has('GREVY_1_1') && !isTerminating(instance);
+export function canRepairInParts(instance: ElementInstance): boolean {
+  return !isTerminating(instance);
 }
 
 /**

@@ -5,6 +5,7 @@ import { evaluateConditions, areConditionsSuspended } from '../../behaviours/eve
 import { changeOf, requestRelease, type SuspensionRequest } from '../../behaviours/instances/suspension.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { type ElementInstance, isTerminating } from '../../state/element-instance.js';
 import type { EngineState } from '../../state/engine-state.js';
@@ -62,12 +63,8 @@ function changeHandler(change: SuspensionChange): Handler {
     `Expected to ${change.verb} a process instance with key '${keyToText(key)}', but`;
   return guarded<'PROCESS_INSTANCE_SUSPENSION', Subject>({
     find(processing, { key, value }) {
-      const instance = processing.state.elementInstances.get(key);
-      if (
-        instance?.value.bpmnElementType !== 'PROCESS' ||
-        !processing.isAuthorizedFor(instance.value.tenantId)
-      )
-        return notFound(`${expected(key)} no such process was found`);
+      const instance = findProcessInstance(processing, key);
+      if (instance === undefined) return notFound(`${expected(key)} no such process was found`);
       return {
         instance,
         changed: changedInstances(processing.state, change, key, value.includesCalledInstances),

@@ -2,8 +2,9 @@
  * PROCESS_INSTANCE CANCEL: a client ends a process instance (spec 10 §3.5). A repeated cancellation skips listeners that have an
  * incident.
  */
-import { keyToText, NO_KEY } from '@grevy/protocol';
+import { keyToText } from '@grevy/protocol';
 import { notFound } from '../../kernel/rejection.js';
+import { findProcessInstance } from '../../permissions/find-process-instance.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { isTerminating, type ElementInstance } from '../../state/element-instance.js';
 import { continueBannedTerminations } from './banned-termination.js';
@@ -12,10 +13,8 @@ import { skipStuckListeners } from './stuck-listeners.js';
 
 export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
   find(processing, { key }) {
-    const instance = processing.state.elementInstances.get(key);
-    const isFound =
-      instance?.value.bpmnElementType === 'PROCESS' && processing.isAuthorizedFor(instance.value.tenantId);
-    if (isFound) return instance;
+    const instance = findProcessInstance(processing, key);
+    if (instance !== undefined) return instance;
     return notFound(
       `Expected to cancel a process instance with key '${keyToText(key)}', but no such process was found`,
     );
@@ -42,8 +41,6 @@ export const cancel = guarded<'PROCESS_INSTANCE', ElementInstance>({
       processing.followUp('PROCESS_INSTANCE', 'TERMINATE_ELEMENT', key, value);
       continueBannedTerminations(processing, instance);
     }
-    // Clear the newer fields, because standalone gateways are upgraded last and an older gateway cannot read them.
-    const response = { ...value, startedBy: '', businessIdAssignmentKey: NO_KEY };
-    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, response);
+    processing.respond('PROCESS_INSTANCE', 'ELEMENT_TERMINATING', key, value);
   },
 });

@@ -10,17 +10,15 @@ import type { ElementInstance } from '../../state/element-instance.js';
 
 /**
  * Terminates a process instance without running listeners. If its elements do not fit into one batch, a PROCESS_INSTANCE_BATCH
- * command continues the work. During a rolling upgrade that command is not written, because older brokers cannot read it. The
- * client then has to repeat the cancellation until all elements are terminated.
+ * command continues the work.
  */
 export function forceTermination(processing: Processing, { key, value }: ElementInstance): void {
-  const { state } = processing;
   const process = contextOf(processing, ELEMENTS, key, value);
   let terminated = 0;
   const pausesAfterElement = () => isBatchFull(processing, ++terminated);
   if (terminateContents(process, { callsListeners: false, pausesAfterElement })) {
     endTerminatingProcess(process);
-  } else if (state.featureLevel.has('HARDENING')) {
+  } else {
     processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), {
       processInstanceKey: key,
       batchElementInstanceKey: key,

@@ -19,8 +19,7 @@ import { isBatchFull } from './forced-termination.js';
 
 /**
  * Skips the termination listeners that are stuck at an incident, in a process instance and its called instances. Returns whether
- * there were any. If the record batch fills up, a follow-up command skips the rest. During a rolling upgrade that command may be
- * unavailable, and the user must then cancel the instance again.
+ * there were any. If the record batch fills up, a follow-up command skips the rest.
  */
 export function skipStuckListeners(processing: Processing, instance: ElementInstance): boolean {
   const { state } = processing;
@@ -31,15 +30,13 @@ export function skipStuckListeners(processing: Processing, instance: ElementInst
     if (!isAtItsListeners(context) || state.isBanned(value.processInstanceKey)) continue;
     skipListener(context, state.jobs.has(jobKey));
     if (!isBatchFull(processing, ++skipped)) continue;
-    if (state.featureLevel.has('GREVY_1_1')) {
-      processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), {
-        processInstanceKey: instance.key,
-        batchElementInstanceKey: instance.key,
-        index: NO_KEY,
-        isForced: false,
-        skipsStuckListeners: true,
-      });
-    }
+    processing.followUpInNextBatch('PROCESS_INSTANCE_BATCH', 'TERMINATE', processing.newKey(), {
+      processInstanceKey: instance.key,
+      batchElementInstanceKey: instance.key,
+      index: NO_KEY,
+      isForced: false,
+      skipsStuckListeners: true,
+    });
     break;
   }
   return skipped > 0;

@@ -92,7 +92,7 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
       value.elementInstanceKey,
       value.messageName,
     );
-    if (subscription === undefined || !processing.state.featureLevel.has('ENGINE_OF_8_10')) return false;
+    if (subscription === undefined) return false;
     declineMessage(processing, subscription, value);
     raiseSizeIncident(
       processing,

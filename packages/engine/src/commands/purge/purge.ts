@@ -11,15 +11,14 @@ import {
   NO_KEY,
   PURGE_PARTITION_ID,
   VALUE_TYPES,
-  type CommandIntentOf,
   type Key,
   type PurgeValue,
   type RecordOf,
 } from '@grevy/protocol';
 import {
   acknowledgeDistribution,
-  distribute,
   otherPartitions,
+  stepDistributor,
 } from '../../behaviours/partitions/command-distribution.js';
 import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions/partitions.js';
 import { dueListenerConfiguration } from '../../checks/global-listeners.js';
@@ -35,7 +34,7 @@ export const startPurge: CommandHandler<'PURGE'> = {
   process(processing) {
     const { isClockAdjustable, allowsPurge } = processing.environment;
     const partitionCount = currentPartitionCount(processing);
-    const { clearedId, completedId } = processing.state.purges.status;
+    const { clearedId, completedId } = processing.state.purges.value;
     if (isClockAdjustable !== true && allowsPurge !== true) {
       processing.rejectAndRespond(
         'FORBIDDEN',
@@ -105,7 +104,7 @@ export function continuePurge(processing: Processing, key: Key, step: string, va
 
 /** Builds the response to PURGE QUERY. */
 export function runningPurge({ purges }: EngineState): PurgeValue {
-  const { clearedId, completedId } = purges.status;
+  const { clearedId, completedId } = purges.value;
   return purgeValue.create({ changeId: clearedId > completedId ? clearedId : 0 });
 }
 
@@ -116,7 +115,7 @@ function distributedStep(
   return {
     process(processing, command) {
       const { changeId } = command.value;
-      if (changeId > processing.state.purges.status.purgedId) {
+      if (changeId > processing.state.purges.value.purgedId) {
         process(processing, command);
         return;
       }
@@ -126,16 +125,7 @@ function distributedStep(
   };
 }
 
-function distributeStep(
-  processing: Processing,
-  intent: CommandIntentOf<'PURGE'>,
-  key: Key,
-  fields: Partial<PurgeValue>,
-  targets?: readonly number[],
-): void {
-  const commandValue = { type: 'PURGE', value: purgeValue.create(fields) } as const;
-  distribute(processing, key, { valueType: 'PURGE', intent, commandValue }, targets);
-}
+const distributeStep = stepDistributor('PURGE');
 
 export function purgePartition(processing: Processing, key: Key, changeId: number): void {
   deleteState(processing, 'PURGED', key, changeId);
@@ -152,10 +142,8 @@ function completePurge(processing: Processing, key: Key, changeId: number): Purg
   const value = purgeValue.create({ changeId });
   processing.event('PURGE', 'COMPLETED', key, value);
   const { state, environment } = processing;
-  if (state.featureLevel.has('GREVY_1_1')) {
-    for (const policy of editedPolicies(state, environment.jobPolicies))
-      processing.followUp('JOB_POLICY', 'CONFIGURE', NO_KEY, policy);
-  }
+  for (const policy of editedPolicies(state, environment.jobPolicies))
+    processing.followUp('JOB_POLICY', 'CONFIGURE', NO_KEY, policy);
   return value;
 }
 

@@ -2,15 +2,7 @@
  * RESOURCE_DELETION DELETE: deletes a process definition or a decision requirements graph, for a client or as a distributed
  * command (spec 14 §5). Later versions of the protocol (spec 01 §1.4) also allow forms and resources (spec 30 §6.4).
  */
-import {
-  isKey,
-  keyToText,
-  NO_KEY,
-  type Key,
-  type Permission,
-  type RecordOf,
-  type ValueOf,
-} from '@grevy/protocol';
+import { isKey, keyToText, type Key, type Permission, type RecordOf, type ValueOf } from '@grevy/protocol';
 import {
   acknowledgeDistribution,
   distribute,
@@ -72,16 +64,12 @@ export const deleteResource: CommandHandler<'RESOURCE_DELETION'> = {
 function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_DELETION'>): void {
   const { resourceKey } = command.value;
   if (!processing.state.deletedResources.has(resourceKey)) {
-    // Skip these checks on a new partition that is still receiving its definitions. They would reject the deletion until the
-    // resource arrives. But a deleted resource is no longer copied to new partitions, so it would never arrive.
-    if (!awaitsDefinitions(processing)) {
-      const resource = findResource(processing.state, resourceKey);
-      if (resource === undefined) return processing.rejectWith(noSuchResource(resourceKey));
-      // The client has already been told that the deletion succeeded, so this partition must not reject it. A definition with
-      // running instances therefore drains, which means that it is deleted once they have ended.
-      const alwaysDrains = processing.state.featureLevel.has('GREVY_1_1');
-      if (!alwaysDrains && !checkUnused(processing, command.value)) return;
-    }
+    // Skip this check on a new partition that is still receiving its definitions. It would reject the deletion until the resource
+    // arrives. But a deleted resource is no longer copied to new partitions, so it would never arrive.
+    if (!awaitsDefinitions(processing) && findResource(processing.state, resourceKey) === undefined)
+      return processing.rejectWith(noSuchResource(resourceKey));
+    // The client has already been told that the deletion succeeded, so this partition must not reject it. A definition with
+    // running instances therefore drains, which means that it is deleted once they have ended.
     writeDeletion(processing, command.key, command.value);
   }
   acknowledgeDistribution(processing, command);
@@ -92,7 +80,6 @@ function deleteDistributed(processing: Processing, command: RecordOf<'RESOURCE_D
  * all partitions, so the partitions can forget those deletions.
  */
 function oldestPendingKeyOf(state: EngineState, deletionKey: Key): Key {
-  if (!state.featureLevel.has('GREVY_1_1')) return NO_KEY;
   const [oldest = deletionKey] = state.pendingDistributions.keys();
   return isKey(oldest) && oldest < deletionKey ? oldest : deletionKey;
 }

@@ -33,8 +33,8 @@ interface CopiedTable {
  * command ANNOUNCE. The rest is copied in pages.
  */
 export function announcedState(state: EngineState, key: Key): Partial<ScaleValue> {
-  const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.status;
-  const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.setting;
+  const { purgedId: purgeId, purgedKey: purgeKey } = state.purges.value;
+  const { key: clockKey, isPinned: isClockPinned, valueMs: clockMs } = state.clock.value;
   // Only the global listeners that were created through the API are copied. Each partition reads the others from its own broker's
   // settings.
   const entities = state.globalListeners.all

@@ -53,7 +53,7 @@ function distributedStep(
   return {
     process(processing, command) {
       const { key, value } = command;
-      if (key > processing.state.scaling.status.lastStepKey) {
+      if (key > processing.state.scaling.value.lastStepKey) {
         process?.(processing, value);
         const { partitionCount } = value;
         const readyPartitionCount = event === 'SCALED_UP' ? partitionCount : value.readyPartitionCount;

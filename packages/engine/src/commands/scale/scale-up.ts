@@ -14,11 +14,10 @@ import {
   NO_KEY,
   SCALE_PARTITION_ID,
   VALUE_TYPES,
-  type CommandIntentOf,
   type Key,
   type ScaleValue,
 } from '@grevy/protocol';
-import { distribute } from '../../behaviours/partitions/command-distribution.js';
+import { stepDistributor } from '../../behaviours/partitions/command-distribution.js';
 import { currentPartitionCount, readyPartitionCount } from '../../behaviours/partitions/partitions.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
@@ -83,7 +82,7 @@ export function continueScaleUp(processing: Processing, key: Key, step: string, 
 
 function violationOf(processing: Processing, partitionCount: number): string | undefined {
   const current = currentPartitionCount(processing);
-  const { clearedId, completedId } = processing.state.purges.status;
+  const { clearedId, completedId } = processing.state.purges.value;
   if (processing.environment.partitionId !== SCALE_PARTITION_ID) {
     return `only partition ${SCALE_PARTITION_ID} does that`;
   }
@@ -110,16 +109,7 @@ function distributePage(
   );
 }
 
-function distributeStep(
-  processing: Processing,
-  intent: CommandIntentOf<'SCALE'>,
-  key: Key,
-  fields: Partial<ScaleValue>,
-  targets?: readonly number[],
-): void {
-  const commandValue = { type: 'SCALE', value: scaleValue.create(fields) } as const;
-  distribute(processing, key, { valueType: 'SCALE', intent, commandValue }, targets);
-}
+const distributeStep = stepDistributor('SCALE');
 
 function newPartitions({ partitionCount, readyPartitionCount: ready }: Counts): readonly number[] {
   return Array.from({ length: partitionCount - ready }, (_, index) => ready + index + 1);

@@ -28,8 +28,7 @@ export const broadcastSignal: CommandHandler<'SIGNAL'> = {
   ...broadcasting('at once'),
 
   onError(processing, command, error) {
-    if (!(error instanceof BatchSizeExceededError) || !processing.state.featureLevel.has('ENGINE_OF_8_9'))
-      return false;
+    if (!(error instanceof BatchSizeExceededError)) return false;
     broadcastInFurtherBatches.process(processing, command);
     return true;
   },

@@ -37,7 +37,7 @@ export const triggerSignalBatch: CommandHandler<'SIGNAL'> = {
     processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');
     for (const { key, value } of stillWaiting(processing, signal)) {
       const { processInstanceKey } = state.instanceOf(value.catchEventInstanceKey).value;
-      if (state.featureLevel.has('GREVY_1_1')) deferSignal(processing, processInstanceKey, key, signal);
+      deferSignal(processing, processInstanceKey, key, signal);
       raiseSizeIncident(processing, processInstanceKey, `deliver a signal to '${value.catchEventId}'`);
     }
     return true;

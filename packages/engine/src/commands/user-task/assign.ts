@@ -1,9 +1,10 @@
 /** USER_TASK ASSIGN and CLAIM: assigns a task, or unassigns it if the assignee is empty (spec 31 §4). */
-import type { UserTaskValue } from '@grevy/protocol';
+import { keyToText, type UserTaskValue } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { guarded } from '../../permissions/guarded.js';
 import { assignmentRejection } from '../../permissions/task-list-commands.js';
 import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
-import { changeAttributes, checkUnchanging, expected, findUserTask } from './requested-changes.js';
+import { changeAttributes, checkUnchanging, findUserTask } from './requested-changes.js';
 
 export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
   find: (processing, { key }) => findUserTask(processing, key, 'assign'),
@@ -14,10 +15,17 @@ export const assignUserTask = guarded<'USER_TASK', UserTaskValue>({
   },
   checkForTaskList: (_processing, task, { value }, granted) =>
     assignmentRejection(task, value.assignee, granted),
-  process(processing, task, { value: { assignee, action } }) {
+  process(processing, task, { value }) {
+    const { assignee, action } = value;
     if (!checkUnchanging(processing, task, 'assign')) return;
     const defaultAction = assignee === '' ? 'unassign' : 'assign';
-    changeAttributes(processing, 'ASSIGNING', task, { ...task, assignee, action: action || defaultAction });
+    changeAttributes(
+      processing,
+      'ASSIGNING',
+      task,
+      { ...task, assignee, action: action || defaultAction },
+      value,
+    );
   },
 });
 
@@ -29,15 +37,13 @@ export const claimUserTask = guarded<'USER_TASK', UserTaskValue>({
     toChangeUserTask(value.assignee === granted.username ? 'CLAIM' : 'UPDATE', task, granted),
   checkForTaskList: (_processing, task, { value }, granted) =>
     assignmentRejection(task, value.assignee, granted),
-  process(processing, task, { value: { assignee, action } }) {
+  process(processing, task, { value }) {
+    const { assignee, action } = value;
     if (!checkUnchanging(processing, task, 'claim')) return;
     if (task.assignee !== '' && task.assignee !== assignee) {
-      processing.rejectAndRespond(
-        'INVALID_STATE',
-        `${expected('claim', task.userTaskKey)}, but it has already been assigned`,
-      );
+      processing.rejectAndRespond('INVALID_STATE', errorMessageOf('TASK_TAKEN', keyToText(task.userTaskKey)));
       return;
     }
-    changeAttributes(processing, 'CLAIMING', task, { ...task, assignee, action: action || 'claim' });
+    changeAttributes(processing, 'CLAIMING', task, { ...task, assignee, action: action || 'claim' }, value);
   },
 });

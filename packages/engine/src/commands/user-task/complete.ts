@@ -1,12 +1,15 @@
 /** USER_TASK COMPLETE: somebody has done the task (spec 31 §4). It needs no assignee. */
 import { USER_TASK_JOB_TYPE } from '@grevy/bpmn';
-import { type JsonDocument, VALUE_TYPES, type UserTaskValue } from '@grevy/protocol';
+import { digestOf } from '@grevy/forms';
+import { type JsonDocument, keyToText, VALUE_TYPES, type UserTaskValue } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { type CheckedCommand, guarded } from '../../permissions/guarded.js';
 import { completionRejection } from '../../permissions/task-list-commands.js';
 import { variablesOfCompletion } from '../../permissions/task-list-variables.js';
 import { toChangeUserTask } from '../../permissions/user-task-permissions.js';
+import { variableOf } from '../../state/variable-scopes.js';
+import { changedSinceRead } from '../expected-fields.js';
 import { completeCheckedJob } from '../job/complete.js';
 import type { KeyedJob } from '../job/job-precondition.js';
 import { completeNativeUserTask, findUserTask } from './requested-changes.js';
@@ -17,7 +20,9 @@ export const completeUserTask = guarded<'USER_TASK', UserTaskValue>({
   checkForTaskList: (processing, task, { value }, granted) =>
     completionRejection(processing, task, value, granted),
   process(processing, task, command) {
-    const variables = variablesOfCompletion(processing, task, command.value);
+    const variables =
+      outdatedVariables(processing, task, command.value) ??
+      variablesOfCompletion(processing, task, command.value);
     if (variables instanceof Rejection) return processing.rejectWith(variables);
     const job = processing.state.jobs.get(task.userTaskKey);
     if (job !== undefined)
@@ -25,6 +30,18 @@ export const completeUserTask = guarded<'USER_TASK', UserTaskValue>({
     else completeNativeUserTask(processing, task, variables, command.value.action);
   },
 });
+
+/**
+ * Returns the rejection of a completion whose sender has read other variables than the task has now. The command's `expected`
+ * is a JSON object with the digest of each variable that must be unchanged.
+ */
+function outdatedVariables({ state }: Processing, task: UserTaskValue, { expected }: UserTaskValue) {
+  const outdated = Object.entries(JSON.parse(expected || '{}') as object)
+    .filter(([name, digest]) => digest !== digestOf(variableOf(state, task.elementInstanceKey, name)))
+    .map(([name]) => name);
+  if (outdated.length === 0) return undefined;
+  return changedSinceRead(`user task with key '${keyToText(task.userTaskKey)}'`, outdated.join(', '));
+}
 
 /**
  * Completes a job-based task as a job. A gateway cannot distinguish the two kinds of task, so it sends USER_TASK COMPLETE for

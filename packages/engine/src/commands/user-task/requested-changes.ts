@@ -13,10 +13,11 @@ import {
   type UserTaskValue,
 } from '@grevy/protocol';
 import { completerOf, senderOf } from '../../behaviours/user-tasks/actors.js';
-import { differingAttributes } from '../../behaviours/user-tasks/user-task-attributes.js';
+import { differingAttributes, meaningOfAttribute } from '../../behaviours/user-tasks/user-task-attributes.js';
 import { beginChange, userTaskValue } from '../../behaviours/user-tasks/user-task-lifecycle.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
+import { unmetExpectation } from '../expected-fields.js';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 
@@ -70,8 +71,16 @@ export function changeAttributes(
   intent: 'ASSIGNING' | 'CLAIMING' | 'UPDATING',
   task: UserTaskValue,
   changed: UserTaskValue,
+  command: UserTaskValue,
 ): void {
   const { userTaskKey } = task;
+  const unmet = unmetExpectation(`user task with key '${keyToText(userTaskKey)}'`, {
+    expected: command.expected,
+    stored: task,
+    requested: changed,
+    meaningOf: meaningOfAttribute,
+  });
+  if (unmet !== undefined) return processing.rejectWith(unmet);
   const value = { ...changed, changedAttributes: differingAttributes(task, changed) };
   if (!processing.state.jobs.has(userTaskKey)) return requestChange(processing, intent, value);
   const finalIntent = intent === 'UPDATING' ? 'UPDATED' : 'ASSIGNED';

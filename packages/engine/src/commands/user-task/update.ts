@@ -20,6 +20,6 @@ export const updateUserTask = guarded<'USER_TASK', UserTaskValue>({
     if (!checkUnchanging(processing, task, 'update')) return;
     const requested = withAttributes(task, value, value.changedAttributes);
     const changed = withAddedGroupsResolved(processing, task, requested);
-    changeAttributes(processing, 'UPDATING', task, { ...changed, action: value.action || 'update' });
+    changeAttributes(processing, 'UPDATING', task, { ...changed, action: value.action || 'update' }, value);
   },
 });

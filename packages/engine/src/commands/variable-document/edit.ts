@@ -5,7 +5,6 @@
 import { documentEntries, type JsonText, type Key, keyToText, NO_KEY, type ValueOf } from '@grevy/protocol';
 import { formatVariablePath } from '@grevy/protocol/variable-path';
 import { mergeDocument } from '../../behaviours/variables/variables.js';
-import { findLoopFault } from '../../corrections/checks/loop-faults.js';
 import {
   applyEdits,
   type Edits,
@@ -16,7 +15,8 @@ import {
 } from '../../corrections/edited-values.js';
 import { withEditsOfRows } from '../../corrections/loops/item-edits.js';
 import { localValue } from '../../corrections/parsed-variables.js';
-import { ChangePlan, type Write } from '../../corrections/plan/change-plan.js';
+import { planEdit } from '../../corrections/plan-correction.js';
+import type { Write } from '../../corrections/plan/change-plan.js';
 import { scopesAround } from '../../corrections/failed-step.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
 import { reportOn } from '../../corrections/report/report.js';
@@ -61,16 +61,8 @@ export function editVariables(
     );
   const found = findVariables(scope, scopes, request, new Map(documentEntries(variables)));
   if (found instanceof Rejection) return reject(processing, request, found);
-  const refreshes = request.refreshesCopies ? 'ALL' : 'NONE';
-  const plan = ChangePlan.of(processing, {
-    given: found.given,
-    steps: [],
-    refreshes,
-    maskedVariables: request.maskedVariables,
-  });
+  const plan = planEdit(processing, found.given, request);
   if (plan instanceof Rejection) return reject(processing, request, plan);
-  const fault = request.isForced ? undefined : findLoopFault(plan);
-  if (fault !== undefined) return reject(processing, request, new CorrectionRejection(fault));
   const all = allWritesOf(plan);
   const redirection = redirectionIn(processing, all);
   if (redirection !== undefined) return reject(processing, request, redirection);

@@ -2,7 +2,7 @@
  * VARIABLE_DOCUMENT QUERY: a dry run. The leader processes the real command and rolls it back, so the sender gets exactly the
  * command's response. Nothing is logged, because the log would keep values that a user only tries out (ADR 312).
  */
-import { type CommandRequest, NO_KEY, type RecordOf } from '@grevy/protocol';
+import { type CommandRequest, NO_KEY, type RecordOf, PLAIN_ENVELOPE } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { holdViolation } from '../../import/hold.js';
 import { Batch } from '../../kernel/batch.js';
@@ -35,23 +35,18 @@ export function queryVariableChange(
   const [intent, handler] =
     key === NO_KEY ? (['UPDATE', updateVariables] as const) : (['CORRECT', correctVariables] as const);
   const command: RecordOf<'VARIABLE_DOCUMENT'> = {
+    ...PLAIN_ENVELOPE,
     position,
-    sourceRecordPosition: -1,
     key,
     timestamp: nowMs,
     recordType: 'COMMAND',
     valueType: 'VARIABLE_DOCUMENT',
     intent,
-    rejectionType: 'NULL_VAL',
-    rejectionReason: '',
     brokerVersion: environment.brokerVersion,
     partitionId: environment.partitionId,
-    recordVersion: 1,
     value,
     authorizedTenants,
     sender,
-    processedInBatch: false,
-    operationReference: undefined,
   };
   const rejected = (rejectionType: 'INVALID_STATE' | 'PROCESSING_ERROR', reason: string): EngineResponse => ({
     kind: 'rejected',

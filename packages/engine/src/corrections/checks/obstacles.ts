@@ -30,6 +30,25 @@ export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): Correc
   return undefined;
 }
 
+/**
+ * Finds the copies that cannot follow, although work that has not started would read them. A job that a worker has taken may keep
+ * its copies, because that worker may have changed them on purpose.
+ */
+export function findUnfollowedCopies(plan: ChangePlan): CorrectionObstacle | undefined {
+  const { refreshes, given } = plan.request;
+  for (const { scope, own } of refreshes === 'ALL' && given.length > 0 ? plan.scopes.values() : []) {
+    const { state } = scope.processing;
+    const job = state.jobs.get(state.instanceOf(scope.key).jobKey);
+    const isTaken =
+      job?.value.jobKind === 'BPMN_ELEMENT' && !['ACTIVATABLE', 'SUSPENDED'].includes(job.state);
+    const copies = own
+      .filter((copy) => !isTaken && copy.stale !== undefined && plan.isUsed(copy))
+      .map(({ name }) => ({ name, ...scopeOf(scope), isRefreshable: false }));
+    if (copies.length > 0) return { kind: 'OUTDATED_COPIES', stepId: scope.element.id, copies };
+  }
+  return undefined;
+}
+
 /** Finds a reason why a failed element would certainly not use the corrected variable value when it is retried. */
 export function findFixedObstacle({ request, scopes }: ChangePlan): CorrectionObstacle | undefined {
   for (const step of request.steps) {

@@ -13,7 +13,7 @@ import { rowPathOf } from './loop-rows.js';
 
 /**
  * For each edit of a multi-instance iteration's input element, adds the same edit of the matching item in the input collection.
- * It skips edits that name their scope by key, and items that the request already edits.
+ * It skips the `localVariables` of a correction, and the rows that the request already edits.
  * @param scopesOf returns the scopes in which the collection may be edited, from the outermost scope down to the iteration
  */
 export function withEditsOfRows(
@@ -23,9 +23,10 @@ export function withEditsOfRows(
   const changing = edits.filter(({ edit }) => edit.comparesOnly !== true);
   const ofRows = new Map<string, TargetedEdit>();
   for (const each of changing) {
-    const { scopeKey, path, value } = each.edit;
+    const { path, value, scopeKey, index } = each.edit;
+    const isLocal = scopeKey !== NO_KEY && index === undefined;
     const removesItem = value === undefined && path.length === 1;
-    const ofRow = scopeKey === NO_KEY && !removesItem ? editOfRow(each, scopesOf) : undefined;
+    const ofRow = isLocal || removesItem ? undefined : editOfRow(each, scopesOf);
     if (ofRow === undefined) continue;
     const { key } = ofRow.scope;
     if (!changing.some(({ scope, edit }) => scope.key === key && overlap(edit.path, ofRow.edit.path)))

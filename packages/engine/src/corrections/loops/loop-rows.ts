@@ -6,7 +6,6 @@ import type { LoopCharacteristics, MultiInstanceBody } from '@grevy/bpmn';
 import { FeelContext, type FeelValue, isList, type Lookup } from '@grevy/feel';
 import { type Node, readExpression } from '@grevy/feel/syntax';
 import { JSON_NULL, type JsonText, type Key, memoize } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { itemsOf } from '../../behaviours/activities/loop-input.js';
 import type { ElementContext } from '../../elements/element.js';
@@ -14,16 +13,13 @@ import { isFailure } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import { textOf, valueOf } from '../copies.js';
 import { parsedVariablesOf } from '../parsed-variables.js';
-import { successorsOf } from './row-identity.js';
+import { areInPlace, indexesOfEqualRows } from './equal-rows.js';
 
 export type Body = ElementContext<MultiInstanceBody>;
 
 export interface Row {
   readonly text: JsonText;
-  /**
-   * The variable path of the list that contains the item. It is undefined if the loop's collection expression computes the item,
-   * or if the list no longer contains it.
-   */
+  /** The path of the list that contains the row. It is undefined if the loop's collection expression computes the row. */
   readonly list: VariablePath | undefined;
   /** The item's position in `list`, counted from 1. Without a `list`, it is the position in the loop's collection. */
   readonly position: number;
@@ -42,22 +38,20 @@ export interface Listing {
   readonly selected: readonly Row[];
 }
 
-/**
- * The item of one iteration of a multi-instance activity. `row` identifies the item in the current input list, and `text` is the
- * value that the iteration gets. That value may be outdated if the activity has stored its own copy of the collection.
- */
-export interface Item<OfRow = Row> {
-  readonly row: OfRow;
+/** The item of one iteration of a multi-instance activity. */
+export interface Item {
+  /** The value that the iteration has or will get. It differs from its row if one of them has changed since the loop began. */
   readonly text: JsonText;
+  /** The row from which the item was taken, or undefined if the lists have changed too much to find it. */
+  readonly row: Row | undefined;
+  /** Whether the row equals the item, or is the only one that does not. Otherwise the two merely have the same position. */
+  readonly isCertain: boolean;
+  readonly phase: 'finished' | 'running' | 'waiting';
 }
 
 export interface LoopRows extends Listing {
+  /** The items in the order of the loop counter. */
   readonly items: readonly Item[];
-  /** The list item that each unfinished inner instance of the loop processes, by element instance key. */
-  readonly instances: ReadonlyMap<Key, Row>;
-  readonly finished: readonly Row[];
-  /** The list items that are still running or stored in the loop, but that the input lists no longer contain. */
-  readonly lost: ReadonlySet<Row>;
 }
 
 /** The FEEL functions whose result consists of unchanged items from their first argument. */
@@ -85,12 +79,26 @@ function listsIn(node: Node): readonly (VariablePath | undefined)[] {
   return SELECTING_FUNCTIONS.has(node.name) ? values.slice(0, 1).flatMap(listsIn) : [undefined];
 }
 
-export const listPathsOf = memoize(({ inputCollection }: LoopCharacteristics): readonly VariablePath[] => {
+const listPathsOf = memoize(({ inputCollection }: LoopCharacteristics): readonly VariablePath[] => {
   const tree = readExpression(inputCollection.text);
   const paths = tree.ok ? listsIn(tree.node) : [];
   if (!paths.every((path) => path !== undefined)) return [];
   return [...new Map(paths.map((path) => [JSON.stringify(path), path])).values()];
 });
+
+/** Whether each item has a fixed origin: a row of a list, a number from a fixed start, or an entry of a list in the model. */
+export function keepsPositions({ inputCollection }: LoopCharacteristics): boolean {
+  const isPath = (node: Node): boolean =>
+    node.kind === 'chain'
+      ? isPath(node.base) && node.steps.every(({ kind }) => kind === 'path')
+      : node.kind === 'variable';
+  const tree = readExpression(inputCollection.text);
+  if (!tree.ok) return false;
+  if (tree.node.kind !== 'for') return tree.node.kind === 'list' || isPath(tree.node);
+  return tree.node.iterators.every(({ source }) =>
+    source.kind === 'values' ? isPath(source.list) : source.from.kind === 'literal',
+  );
+}
 
 export function listingOf(body: Body, variables: Lookup): Listing {
   const { loop } = body.element;
@@ -105,7 +113,7 @@ export function listingOf(body: Body, variables: Lookup): Listing {
   const lists = listPathsOf(loop).map((path) =>
     rowsOf(path.slice(1).reduce(fieldOf, variables(path[0])), path),
   );
-  const unselected = groupBy(lists.flat().reverse(), ({ text }) => text);
+  const unselected = Map.groupBy(lists.flat().reverse(), ({ text }) => text);
   const { inputCollection: collection } = loop;
   const items = rowsOf(collection.kind === 'feel' ? valueOf(body, collection.compiled, variables) : null);
   const selected = items.map((item) => unselected.get(item.text)?.pop() ?? item);
@@ -126,55 +134,48 @@ export function loopRowsOf(body: Body): LoopRows {
 }
 
 /**
- * Lists the items of a multi-instance loop, each with its position in the list variable that it came from. That variable may have
- * changed since the loop started, so each item is searched for in its current value.
+ * Finds the row of each item. A worker may have changed a list since the loop began, so an item is looked up by its exact value.
+ * The other items get the rows at their positions, but only if no row is seen to have moved.
  */
 function listRows(body: Body): LoopRows {
   const { processing, element, key } = body;
   const { state } = processing;
   const { loopCounter, loopCardinality } = state.instanceOf(key);
-  const { inputElement, isSequential } = element.loop;
+  const { inputElement = '', isSequential } = element.loop;
   const listing = listingOf(body, parsedVariablesOf(processing, key));
   const { selected } = listing;
   const stored = storedItemsOf(body);
-  const children = [...state.childrenOf(key)];
+  const children = new Map(Array.from(state.childrenOf(key), (child) => [child.loopCounter - 1, child]));
   const isOverwritten = element.innerActivity.inputMappings?.targets.some(
     ({ name }) => name === inputElement,
   );
-  const texts: (JsonText | undefined)[] = stored?.slice() ?? Array.from({ length: loopCounter });
-  for (const { key: childKey, loopCounter: position } of children) {
-    const own = isOverwritten === true ? undefined : state.localVariable(childKey, inputElement ?? '')?.value;
-    texts[position - 1] = own ?? stored?.[position - 1] ?? selected[position - 1]?.text;
-  }
+  const length = stored?.length ?? (isSequential ? Math.max(selected.length, loopCounter) : loopCardinality);
+  // A loop without stored items knows only the items of its running iterations.
+  const texts = Array.from({ length }, (_, index) => {
+    const child = isOverwritten === true ? undefined : children.get(index);
+    return stored?.[index] ?? (child && state.localVariable(child.key, inputElement)?.value);
+  });
 
-  const all = [...new Set([...selected, ...listing.lists.flat()])];
-  const pairsByPosition = selected.length === loopCardinality;
-  const successors = successorsOf(
-    all.map(({ text }) => text),
+  const rows = [...new Set([...selected, ...listing.lists.flat()])];
+  const found = indexesOfEqualRows(
     texts,
-    { pairsByPosition },
+    rows.map(({ text }) => text),
   );
-  const found = new Map(all.map((row, index) => [successors[index]?.index, row]));
-  const lost = new Set<Row>();
-  const rowAt = (index: number): Row => {
-    const row = found.get(index) ?? { text: texts[index] ?? JSON_NULL, list: undefined, position: index + 1 };
-    if (!found.has(index)) lost.add(row);
-    found.set(index, row);
-    return row;
-  };
-  const items =
-    stored?.map((text, index) => ({ row: rowAt(index), text })) ??
-    selected.map((row) => ({ row, text: row.text }));
-  const instances = new Map(children.map((child) => [child.key, rowAt(child.loopCounter - 1)]));
-  const running = new Set(
-    children.flatMap((child) => (child.state === 'ELEMENT_COMPLETING' ? [] : instances.get(child.key))),
-  );
-  // In a sequential loop, the items before the running item count as finished. The loop counter alone cannot tell which those
-  // are, because a correction of the list may have moved the running item to an earlier index.
-  const current = isSequential ? items.findIndex(({ row }) => running.has(row)) : -1;
-  const passed = items.slice(0, current < 0 ? loopCounter : Math.min(current, loopCounter - 1));
-  const finished = passed.map(({ row }) => row).filter((row) => !running.has(row));
-  return { ...listing, items, instances, finished, lost };
+  const taken = new Set(found);
+  const changed = texts.filter((text, index) => text !== undefined && found[index] === undefined).length;
+  const goesByPosition =
+    selected.length === (stored?.length ?? loopCardinality) &&
+    areInPlace(found) &&
+    (changed <= 1 || keepsPositions(element.loop));
+  const items = texts.map((text, index): Item => {
+    const isInPlace = text === undefined ? !taken.has(index) : goesByPosition;
+    const row = rows[found[index] ?? -1] ?? (isInPlace ? selected[index] : undefined);
+    const isCertain = found[index] !== undefined || (goesByPosition && changed <= 1);
+    const isRunning = (children.get(index)?.state ?? 'ELEMENT_COMPLETING') !== 'ELEMENT_COMPLETING';
+    const phase = isRunning ? 'running' : index < loopCounter ? 'finished' : 'waiting';
+    return { text: text ?? row?.text ?? JSON_NULL, row, isCertain, phase };
+  });
+  return { ...listing, items };
 }
 
 /** Returns the stored items, or undefined for a loop that evaluates its collection at each step (spec 30 §14). */
@@ -188,6 +189,7 @@ function storedItemsOf(body: Body): readonly JsonText[] | undefined {
 /** Returns the variable path of the list item that an inner instance of a multi-instance loop processes. */
 export function rowPathOf(body: ElementContext | undefined, key: Key): VariablePath | undefined {
   if (body?.element.elementType !== 'MULTI_INSTANCE_BODY') return undefined;
-  const row = loopRowsOf({ ...body, element: body.element }).instances.get(key);
+  const { items } = loopRowsOf({ ...body, element: body.element });
+  const row = items[body.processing.state.instanceOf(key).loopCounter - 1]?.row;
   return row?.list && [...row.list, row.position];
 }

@@ -4,16 +4,16 @@
  * such as mapped inputs and loop items.
  */
 import { JSON_NULL, type JsonText, type Key, patternOfMaskedNames } from '@grevy/protocol';
+import type { LoopFault } from '@grevy/protocol/correction-reason';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { contextOf } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
-import type { Rejection } from '../../kernel/rejection.js';
+import { Rejection } from '../../kernel/rejection.js';
 import { MAX_UNSELECTED_CORRECTION_SHARE, MAX_VISITED_CORRECTION_SCOPES } from '../../limits.js';
 import { forbidden, onProcess } from '../../permissions/guarded.js';
 import type { GivenVariable } from '../edited-values.js';
 import {
-  containsFailedStep,
   type FailedStep,
   incidentBeforeCompletion,
   innerInstancesOf,
@@ -22,11 +22,12 @@ import {
 } from '../failed-step.js';
 import { linksOfExpression } from '../links.js';
 import type { Body } from '../loops/loop-rows.js';
+import { mayRead, mayReturn } from '../model-reads.js';
 import { CorrectionRejection } from '../rejection.js';
 import { ChangedLoop } from './changed-loop.js';
-import { type ChangedScope, changeScope, once } from './changed-scope.js';
+import { type ChangedScope, changeScope } from './changed-scope.js';
+import { once } from './copy-changes.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from './reached-variables.js';
-import { resizedOutput } from './resized-output.js';
 
 export interface ChangeRequest {
   readonly given: readonly GivenVariable[];
@@ -41,6 +42,8 @@ export interface ChangeRequest {
    */
   readonly refreshes: 'NONE' | 'FAILED_STEPS' | 'ALL';
   readonly maskedVariables: readonly string[];
+  /** The violation of the rule for loops that the sender has forced. The values are then written, and no copy follows them. */
+  readonly forcedFault?: LoopFault;
   /** Whether the sender has explicitly asked to recompute this mapped input or loop item, regardless of its current value. */
   readonly isNamed?: (scopeKey: Key, name: string, isReached: boolean) => boolean;
 }
@@ -76,6 +79,9 @@ const NOTHING: ChangedView = { reached: new Map(), before: () => undefined, afte
 /** The estimated size of the two records that write a variable, not counting the variable's value. */
 const BYTES_PER_WRITE = 300;
 
+const COPY_IN_FORBIDDEN_PROCESS =
+  'That called process has a copy of the variable. To let it keep the old value, refresh no copies (--no-refresh-copies, or "refreshCopies": false)';
+
 export class ChangePlan {
   /** The planned scopes by key. A scope comes before the scopes inside it. */
   readonly scopes = new Map<Key, PlannedScope>();
@@ -87,6 +93,8 @@ export class ChangePlan {
   readonly applied: ReachedVariable[] = [];
   /** The running multi-instance bodies whose input collections read a variable that the plan writes, by key. */
   readonly loops = new Map<Key, ChangedLoop>();
+  /** The running multi-instance bodies, each with the variables that it sees and that the plan writes. */
+  readonly runningLoops: { readonly body: Body; readonly written: ChangedView['reached'] }[] = [];
   /**
    * Whether the search for scopes that hold copies of the changed variables stopped early, because it reached the scope limit or
    * used up the expression budget.
@@ -131,6 +139,17 @@ export class ChangePlan {
     return new CorrectionRejection({ kind: expressionBudget.isSpent ? 'BUDGET_SPENT' : 'TOO_MANY_SCOPES' });
   }
 
+  /** Whether a called process gives its copy of a variable back to its caller when it ends. */
+  returns({ value }: ElementContext, name: string): boolean {
+    const call = this.scopes.get(value.parentElementInstanceKey)?.scope;
+    return call !== undefined && mayReturn(call, name);
+  }
+
+  /** Whether an old value in a copy can have any effect. It has none if a called process neither reads nor returns the copy. */
+  isUsed({ scope, name }: ReachedVariable): boolean {
+    return scope.element.elementType !== 'PROCESS' || this.returns(scope, name) || mayRead(scope, name);
+  }
+
   /** The loops whose stored input collections must be replaced, each with its new items. */
   get storedItems(): readonly (readonly [Body, readonly JsonText[]])[] {
     return [...this.loops.values()].flatMap(({ body, itemsToStore }) =>
@@ -144,7 +163,9 @@ export class ChangePlan {
     const denied = [...this.scopes.values()].find(
       ({ scope, own }) => own.length > 0 && permittedIds?.includes(scope.value.bpmnProcessId) === false,
     );
-    return denied && forbidden(onProcess('UPDATE_PROCESS_INSTANCE', denied.scope.value));
+    if (denied === undefined) return undefined;
+    const { type, reason } = forbidden(onProcess('UPDATE_PROCESS_INSTANCE', denied.scope.value));
+    return new Rejection(type, `${reason}. ${COPY_IN_FORBIDDEN_PROCESS}`);
   }
 
   /**
@@ -193,6 +214,7 @@ export class ChangePlan {
         maskedNames: this.#maskedNames,
         result: this.#steps.get(scope.key)?.result ?? new Map(),
         refreshes,
+        keepsCopies: request.forcedFault !== undefined,
         listsInputs: this.#steps.has(scope.key),
         findsOutdated: this.#steps.has(key),
       });
@@ -201,39 +223,28 @@ export class ChangePlan {
         .reduce((sum, { value }) => sum + BYTES_PER_WRITE + 2 * value.length, this.#estimatedBytes);
       const followsParent = around === undefined || around.isRefreshed || around.reached.size === 0;
       const isRefreshed = refreshes && followsParent && bytes <= maxBytes;
-      const loop = this.#loopOf(changed, isRefreshed);
-      const changedLoop = this.#changesCollection(changed) ? loop?.() : undefined;
+      const body = runningBodyOf(scope);
+      const refreshesItems = isRefreshed && request.forcedFault === undefined;
+      const loop = body && once(() => new ChangedLoop(body, changed, refreshesItems));
+      const written = body && this.#writtenAmong(changed);
+      const isReached = written && influenceOn(linksOfExpression(body.element.loop.inputCollection), written);
+      const changedLoop = isReached && loop?.();
       // Planning stops once the expression budget is spent. Every further evaluation would fail, and such a failure would be
       // misread, for example as an empty input collection.
       if (processing.expressionBudget.isSpent) return void (this.hasUnvisitedScopes = true);
       if (isRefreshed) this.#estimatedBytes = bytes;
       if (changedLoop !== undefined) this.loops.set(scope.key, changedLoop);
+      if (body && written) this.runningLoops.push({ body, written });
       around = { ...changed, around: around ?? NOTHING, isRefreshed, loop };
       this.#add(around);
     }
   }
 
-  #loopOf(changed: ChangedScope, isRefreshed: boolean): PlannedScope['loop'] {
-    const { processing, element, key: bodyKey } = changed.scope;
-    if (element.elementType !== 'MULTI_INSTANCE_BODY' || !mayUpdate(changed.scope)) return undefined;
-    if (processing.state.instanceOf(bodyKey).state !== 'ELEMENT_ACTIVATED') return undefined;
-    const refreshes = (key: Key) =>
-      isRefreshed &&
-      (key === bodyKey || this.request.refreshes === 'ALL' || containsFailedStep(processing.state, key));
-    const givenItem = (key: Key) => this.#given.get(key)?.get(element.loop.inputElement ?? '')?.value;
-    return once(() => new ChangedLoop({ ...changed.scope, element }, changed, { refreshes, givenItem }));
-  }
-
-  /**
-   * Whether the correction changes a variable that this multi-instance body's input collection reads. If the collection reads the
-   * target of an input mapping, that target counts as changed only if the correction recomputes the mapping.
-   */
-  #changesCollection({ scope: { element }, reached }: ChangedScope): boolean {
-    if (element.elementType !== 'MULTI_INSTANCE_BODY') return false;
-    const written = [...reached].filter(
-      ([, { scope, edits }]) => edits !== undefined || this.scopes.get(scope.key)?.isRefreshed === true,
-    );
-    return influenceOn(linksOfExpression(element.loop.inputCollection), new Map(written)) !== undefined;
+  /** Leaves out the copies that the plan does not refresh. */
+  #writtenAmong({ reached }: ChangedScope): ChangedView['reached'] {
+    const isWritten = ({ scope, edits }: ReachedVariable) =>
+      edits !== undefined || this.scopes.get(scope.key)?.isRefreshed === true;
+    return new Map([...reached].filter(([, variable]) => isWritten(variable)));
   }
 
   #add(planned: PlannedScope): void {
@@ -243,13 +254,16 @@ export class ChangePlan {
       ({ edits, stale, value, previous }) =>
         edits !== undefined || (isRefreshed && (stale === undefined || value !== previous)),
     );
-    const loop = this.loops.get(scope.key);
-    const output = loop && resizedOutput(loop, own);
-    if (output !== undefined) applied.push(output);
     this.applied.push(...applied);
     const writes = new Map(applied.flatMap(writeOf).map((write) => [write.name, write]));
     if (writes.size > 0) this.writes.set(scope.key, writes);
   }
+}
+
+function runningBodyOf(scope: ElementContext): Body | undefined {
+  const { processing, element, key } = scope;
+  if (element.elementType !== 'MULTI_INSTANCE_BODY' || !mayUpdate(scope)) return undefined;
+  return processing.state.instanceOf(key).state === 'ELEMENT_ACTIVATED' ? { ...scope, element } : undefined;
 }
 
 function writeOf({ scope, name, previous, value, uncovered, edits }: ReachedVariable): readonly Write[] {

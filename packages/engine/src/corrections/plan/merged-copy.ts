@@ -3,7 +3,6 @@
  * correction does not affect, such as a generated ID or a worker's progress, are kept (spec 13 §9.7).
  */
 import { type JsonText, MAX_PATH_STEPS } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
 import { type Part, WHOLE } from '../links.js';
@@ -44,7 +43,7 @@ export function mergedCopy(
     if (before?.text === after?.text && !isRepeated) return current?.text;
     if (current === undefined || !haveOneShape(versions) || depth === MAX_PATH_STEPS) return CONFLICT;
   }
-  const partsByStep = groupBy(parts, ({ path }) => path[depth]);
+  const partsByStep = Map.groupBy(parts, ({ path }) => path[depth]);
   const children = new Map<PathStep, JsonText | undefined>();
   for (const step of new Set(steps)) {
     const inner = {

@@ -18,7 +18,7 @@ export interface Influence {
    * Set if this variable keeps its old value, because the correction cannot be applied to it or to a variable from which it was
    * computed.
    */
-  readonly stale?: { readonly isRefreshable: boolean; readonly isMovedItem?: boolean } | undefined;
+  readonly stale?: { readonly isRefreshable: boolean } | undefined;
 }
 
 export interface ReachedVariable extends Influence {

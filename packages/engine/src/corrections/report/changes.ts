@@ -1,7 +1,6 @@
 /** Tells the sender which variables a correction has changed (spec 13 §9.7). The report has names, but no values. */
 import type { JsonText, VariableChange } from '@grevy/protocol';
 import type { ReportedChange } from '@grevy/protocol/correction-report';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../../limits.js';
 import { differencesOf } from '../differences.js';
@@ -42,7 +41,7 @@ export function reportedChanges(variables: readonly ReachedVariable[]): readonly
 
 /** Groups equal changes across the instances of an element. Variables that the request itself sets come first. */
 function grouped(changes: readonly Change[]): readonly ReportedChange[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     changes.toSorted((one, other) => Number(other.isGiven) - Number(one.isGiven)),
     (change) => JSON.stringify([kindOf(change), change.scope.element.id, change.name, change.path]),
   );

@@ -2,8 +2,8 @@
  * Finds the variables that finished elements may have computed from a value which is now being corrected (spec 13 §9.7). The
  * engine does not record where values came from, so this is derived from the model.
  */
-import { type FlowNode, mappedTargetsOf, type ProcessElement, type VariableMapping } from '@grevy/bpmn';
-import { memoize } from '@grevy/protocol';
+import { type FlowNode, mappedTargetsOf, type VariableMapping } from '@grevy/bpmn';
+import { type Key, memoize } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
@@ -12,7 +12,9 @@ import { localValue, treeOf } from '../parsed-variables.js';
 import type { ChangedLoop } from '../plan/changed-loop.js';
 import { mayReadVariable } from './decision-inputs.js';
 import { type Link, linksOfExpression, linksOfTarget, WHOLE } from '../links.js';
+import { containersOf, nodesInside } from '../model-reads.js';
 import { type Influence, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
+import { unfinishedStepsIn } from './unfinished-steps.js';
 
 export interface EarlierResult {
   readonly name: string;
@@ -47,15 +49,22 @@ function changesIn({ reached }: ChangedScope): Influences {
 /**
  * Returns the scope's local variables that its inner elements may have computed from changed variables, directly or indirectly.
  */
-export function earlierResultsIn(changed: ChangedScope): readonly EarlierResult[] {
+export function earlierResultsIn(
+  changed: ChangedScope,
+  loops: ReadonlyMap<Key, ChangedLoop>,
+): readonly EarlierResult[] {
   const { scope, reached } = changed;
   if (!('startEvents' in scope.element || scope.element.elementType === 'AD_HOC_SUB_PROCESS')) return [];
   const changes = changesIn(changed);
+  const isUntouched = (key: Key, inner: FlowNode) =>
+    loops.get(key)?.finishedRows.length === 0 && influenceOn(inputsOf(inner), reached) === undefined;
+  const unfinished = new Set(unfinishedStepsIn(scope, isUntouched));
+  const indexes = [...unfinished].map(({ elementIndex }) => elementIndex);
   const [all = [], ofChanges = []] = [reached, changes].map((influences) => {
     const parts = [...influences].map(([name, influence]) => [name, idOf(influence)]);
-    const id = JSON.stringify([scope.value.processDefinitionKey, scope.element.elementIndex, parts]);
+    const id = JSON.stringify([scope.value.processDefinitionKey, scope.element.elementIndex, parts, indexes]);
     const known = resultsByChange(scope.processing);
-    const results = known.get(id) ?? possibleResultsIn(scope, influences);
+    const results = known.get(id) ?? possibleResultsIn(scope, influences, unfinished);
     known.set(id, results);
     return results;
   });
@@ -77,16 +86,11 @@ export function finishedItemsResult(
   changed: ChangedScope,
   loop: ChangedLoop | undefined,
 ): readonly EarlierResult[] {
-  const { processing, element, key, value } = changed.scope;
+  const { processing, element, key } = changed.scope;
   if (element.elementType !== 'MULTI_INSTANCE_BODY' || element.loop.output === undefined) return [];
   if (processing.state.instanceOf(key).completedChildren === 0) return [];
-  const { innerActivity } = element;
-  const inputs = processing.state
-    .modelOf(value)
-    .elements.flatMap((each) =>
-      'incoming' in each && (each === innerActivity || isInside(each, innerActivity)) ? inputsOf(each) : [],
-    );
-  const hasEditedRow = loop?.editedRows.some((row) => loop.finished.has(row)) === true;
+  const inputs = nodesInside(changed.scope).flatMap(inputsOf);
+  const hasEditedRow = loop !== undefined && loop.finishedRows.length > 0;
   if (!hasEditedRow && influenceOn(inputs, changed.reached) === undefined) return [];
   const isChanged = hasEditedRow || influenceOn(inputs, changesIn(changed)) !== undefined;
   return [{ name: element.loop.output.collection, elementId: element.id, isChanged, isUncertain: true }];
@@ -113,11 +117,12 @@ type Results = readonly (readonly [name: string, node: FlowNode])[];
 const resultsByChange = memoize((_processing: Processing) => new Map<string, Results>());
 const idOf = memoize(({ parts }: Influence) => JSON.stringify(parts));
 
-function possibleResultsIn(scope: ElementContext, reached: Influences): Results {
-  const { elements } = scope.processing.state.modelOf(scope.value);
-  const nodes = elements.filter(
-    (each): each is FlowNode => 'incoming' in each && isInside(each, scope.element),
-  );
+function possibleResultsIn(
+  scope: ElementContext,
+  reached: Influences,
+  unfinished: ReadonlySet<FlowNode>,
+): Results {
+  const nodes = nodesInside(scope).filter((node) => !unfinished.has(node));
   const influenced = new Map<string, Influence>(reached);
   const results: Results[number][] = [];
   for (let known = 0; known < influenced.size;) {
@@ -187,12 +192,4 @@ function inputsOf(node: FlowNode): readonly Link[] {
     ...('loop' in node ? linksOfExpression(node.loop.inputCollection) : []),
     ...('loop' in node ? inputsOf(node.innerActivity) : []),
   ];
-}
-
-function containersOf({ flowScope }: FlowNode): readonly FlowNode[] {
-  return flowScope.elementType === 'PROCESS' ? [] : [flowScope, ...containersOf(flowScope)];
-}
-
-function isInside(node: FlowNode, container: ProcessElement): boolean {
-  return container.elementType === 'PROCESS' || containersOf(node).some((each) => each === container);
 }

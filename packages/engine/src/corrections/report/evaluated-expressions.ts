@@ -71,7 +71,7 @@ export function expressionsOf(element: ExecutableElement): readonly Expression[]
   ].flatMap((expression) => expression ?? []);
 }
 
-function jobOf(element: ExecutableElement): JobDefinition | undefined {
+export function jobOf(element: ExecutableElement): JobDefinition | undefined {
   if ('job' in element) return element.job;
   return 'event' in element && 'job' in element.event ? element.event.job : undefined;
 }

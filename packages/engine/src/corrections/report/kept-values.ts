@@ -6,14 +6,13 @@ import type { CatchEvent, Expression } from '@grevy/bpmn';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import type { KeptValueKind, NamedRows } from '@grevy/protocol/correction-reason';
 import type { ReportedKeptValue } from '@grevy/protocol/correction-report';
-import { groupBy } from '@grevy/protocol/group-by';
 import { scalarsOf } from '@grevy/protocol/masked-placeholder';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { masksAt } from '../../behaviours/variables/masked-values.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFlowNode } from '../../elements/transitions.js';
 import { MAX_REPORTED_CHANGES } from '../../limits.js';
-import { missesFailedItems } from '../checks/loop-faults.js';
+import { missesFailedItems, namedRows } from '../checks/finished-rows.js';
 import { textOf, valueOf } from '../copies.js';
 import { type GivenVariable, valueAt } from '../edited-values.js';
 import { mayUpdate, scopesAround } from '../failed-step.js';
@@ -21,13 +20,16 @@ import { linksOfExpression } from '../links.js';
 import { type Origin, originsOf } from '../origins.js';
 import { localValue } from '../parsed-variables.js';
 import type { ChangePlan, PlannedScope } from '../plan/change-plan.js';
-import { type ChangedLoop, namedFaults, namedRows } from '../plan/changed-loop.js';
+import type { ChangedLoop } from '../plan/changed-loop.js';
 import type { ChangedScope } from '../plan/changed-scope.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
 import { earlierResultsIn, finishedItemsResult } from './earlier-results.js';
 import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 
-interface KeptValue extends Pick<ReportedKeptValue, 'name' | 'elementId' | 'scopeKey' | 'isUncertain'> {
+interface KeptValue extends Pick<
+  ReportedKeptValue,
+  'name' | 'elementId' | 'scopeKey' | 'isUncertain' | 'isReturned'
+> {
   readonly kind: KeptValueKind;
   /**
    * Whether the value that the element keeps is outdated: computing it again from the corrected variables would give another
@@ -44,7 +46,8 @@ export class KeptValues {
 
   constructor(private readonly plan: ChangePlan) {
     this.#isIncomplete = plan.hasUnvisitedScopes;
-    for (const loop of plan.loops.values()) this.#add([...keptRows(plan, loop), ...keptOutput(loop)]);
+    for (const loop of plan.loops.values()) this.#add(keptRows(plan, loop));
+    this.#add(forcedLoop(plan));
     for (const planned of plan.scopes.values()) {
       const values = this.#ofScope(planned);
       // Once the budget for evaluating expressions is used up, every evaluation fails, which would look like a changed result. So
@@ -61,12 +64,14 @@ export class KeptValues {
     const at = placeOf(scope);
     const copies = own
       .filter(({ edits, stale }) => stale !== undefined || (edits === undefined && !isRefreshed))
+      .filter((copy) => this.plan.isUsed(copy))
       .map((copy): KeptValue => ({
         ...at,
         kind: isProcess ? 'CALLED_PROCESS' : 'COPY',
         name: copy.name,
         isChanged: isChanged(copy),
         isRefreshable: copy.stale === undefined,
+        ...(isProcess && this.plan.returns(scope, copy.name) && { isReturned: true }),
       }));
     if (!mayUpdate(scope)) return isProcess ? copies : [];
     const outdated = changed.outdated.map((name): KeptValue => ({
@@ -83,7 +88,7 @@ export class KeptValues {
     if (reached.size === 0) return [...outdated, ...hidden, ...subscriptions];
     const results = [
       ...finishedItemsResult(changed, this.plan.loops.get(scope.key)),
-      ...earlierResultsIn(changed),
+      ...earlierResultsIn(changed, this.plan.loops),
     ];
     return [
       ...copies,
@@ -167,8 +172,10 @@ export class KeptValues {
    * entry.
    */
   report(): { readonly kept: readonly ReportedKeptValue[]; readonly hasMoreKept: boolean } {
-    const groups = groupBy(this.#values.values(), ({ kind, name, elementId, isRefreshable = false, rows }) =>
-      JSON.stringify([kind, name, elementId, isRefreshable, rows]),
+    const groups = Map.groupBy(
+      this.#values.values(),
+      ({ kind, name, elementId, isRefreshable = false, isReturned, rows }) =>
+        JSON.stringify([kind, name, elementId, isRefreshable, isReturned, rows]),
     );
     const kept = [...groups.values()].slice(0, MAX_REPORTED_CHANGES).flatMap((group) => {
       const changed = group.filter((each) => each.isChanged);
@@ -258,39 +265,31 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
     .map((each) => ({ ...placeOf(scope), kind: 'JOB', name: each.name, isChanged: isChanged(each) }));
 }
 
-/**
- * Lists the items of a multi-instance activity that keep their old values after a correction. It also lists items that would be
- * skipped or run twice. Those occur only in a forced correction, because any other correction with such items is rejected.
- */
+/** Lists the edited rows that a loop has finished, and its stored items if those are not refreshed. */
 function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
-  const { body, course, editedRows, finished, storedRows } = loop;
+  const { body, before, finishedRows, stored, isRefreshed } = loop;
+  if (plan.request.forcedFault?.stepId === body.element.id) return [];
   const { reached } = plan.scopes.get(body.key) ?? {};
   const links = linksOfExpression(body.element.loop.inputCollection);
   const name = links.find(({ source }) => reached?.has(source[0]))?.source[0] ?? '';
   const kept = { ...placeOf(body), kind: 'LOOP', name, isChanged: true } as const;
-  const edited = editedRows.filter((row) => finished.has(row) && row.after !== undefined);
-  const problems = [
-    namedRows(missesFailedItems(plan, loop) ? 'SAME_INPUTS' : 'FINISHED', edited),
-    ...namedFaults(loop),
-    namedRows('NOT_TAKEN', course.untaken),
-  ];
-  const outdated = storedRows.filter(({ row }) => row.parts.length > 0 && row.after !== undefined);
-  const isChanged = outdated.some(({ row, text }) => row.after?.text !== text);
+  const rows = namedRows(missesFailedItems(plan, loop) ? 'SAME_INPUTS' : 'FINISHED', finishedRows);
+  // An item whose row is unknown may belong to any of the edited rows.
+  const outdated = (stored === undefined || isRefreshed ? [] : before.items).filter(
+    ({ row, phase }) => phase === 'waiting' && loop.changeOf(row)?.parts.length !== 0,
+  );
+  const isChanged = outdated.some((item) => item.row === undefined || loop.refreshed(item) !== item.text);
+  const isRefreshable = plan.request.forcedFault === undefined;
   return [
-    ...problems.flatMap((rows) => (rows.count > 0 ? { ...kept, rows } : [])),
-    ...(outdated.length > 0
-      ? [{ ...kept, isChanged, isRefreshable: !plan.scopes.get(body.key)?.isRefreshed }]
-      : []),
+    ...(rows.count > 0 ? [{ ...kept, rows }] : []),
+    ...(outdated.length > 0 ? [{ ...kept, isChanged, isRefreshable }] : []),
   ];
 }
 
-/** Reports an output collection whose results will no longer be at the same indexes as their entries in the input collection. */
-function keptOutput(loop: ChangedLoop): readonly KeptValue[] {
-  const { output } = loop.body.element.loop;
-  if (output === undefined) return [];
-  const rows = namedRows('MOVED', loop.movedResults);
-  const isChanged = rows.count > 0;
-  return isChanged || loop.mayMoveRows
-    ? [{ ...placeOf(loop.body), kind: 'RESULT', name: output.collection, rows, isChanged }]
-    : [];
+/** Reports the loop whose rule the sender has overridden. */
+function forcedLoop({ request: { forcedFault }, scopes }: ChangePlan): readonly KeptValue[] {
+  if (forcedFault === undefined) return [];
+  const { stepId, list = '' } = forcedFault;
+  const body = [...scopes.values()].find(({ scope, loop }) => loop && scope.element.id === stepId)?.scope;
+  return body ? [{ ...placeOf(body), kind: 'LOOP', name: list, isChanged: true, isUncertain: true }] : [];
 }

@@ -128,7 +128,13 @@ function readFile({ state, environment, feelRuntime }: Processing, entry: FileEn
   const runsUserTasksAsJobs = kept === undefined ? environment.runsUserTasksAsJobs : kept.runsUserTasksAsJobs;
   const readWith = (known: Pick<ReadBpmnOptions, 'variables'>): ReadFile | undefined =>
     readEachResource([{ resourceName, resource }], {
-      evaluation: { ...known, runtime: feelRuntime, hasStartTimers: true, runsUserTasksAsJobs },
+      evaluation: {
+        ...known,
+        runtime: feelRuntime,
+        hasStartTimers: true,
+        isStored: true,
+        runsUserTasksAsJobs,
+      },
       allowsStraightThroughLoops: environment.allowsStraightThroughLoops === true,
     })[0];
   const read = readWith({ variables: clusterVariablesOf(state, tenantId) });
@@ -154,9 +160,7 @@ function completedProcess(
   const value = {
     ...entry.value,
     checksum: file.checksum,
-    ...(entry.keepsSemantics
-      ? {}
-      : { ...semanticsOf(file), keepsZeroSeconds: keepsZeroSeconds(state, file) }),
+    ...(entry.keepsSemantics ? {} : { ...semanticsOf(file), keepsZeroSeconds: keepsZeroSeconds(file) }),
   };
   const {
     semanticsLevel,

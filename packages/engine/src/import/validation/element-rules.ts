@@ -5,7 +5,6 @@ import {
   keyToText,
   NO_KEY,
   parentKeyOf,
-  subscriptionPartition,
   type ImportedElementInstance,
   type Key,
 } from '@grevy/protocol';
@@ -122,17 +121,6 @@ function checkProcessInstance(hierarchy: Hierarchy, node: Node, caller: Node | u
         'broken-call-link',
         entry,
         'was called by an instance that is not in the hierarchy',
-      );
-    if (environment.enforcesUniqueBusinessIds !== true || value.businessId === '') return;
-    const owner = subscriptionPartition(value.businessId, environment.partitionCount);
-    // The uniqueness of a business ID is enforced by the partition that the ID hashes to. If that is another partition, the
-    // import must claim the ID there, which needs the feature level GREVY_1_1. At a lower level, the instance is reported as a
-    // problem.
-    if (owner !== environment.partitionId && !hierarchy.state.featureLevel.has('GREVY_1_1'))
-      hierarchy.report(
-        'routing-differs',
-        entry,
-        `has a business id that only partition ${owner} of the target can keep unique`,
       );
     return;
   }

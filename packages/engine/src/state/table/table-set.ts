@@ -7,6 +7,7 @@ import type { StoredTable } from './stored-table.js';
 import type { TableChanges } from './table-change.js';
 import { InvariantError } from '../../failure.js';
 import type { TableName } from '../table-scopes.js';
+import { SingleRow } from './single-row.js';
 import { StringTable } from './string-table.js';
 import type { Entity, TableCodec } from './table-codec.js';
 import type { TableContext } from './table-context.js';
@@ -75,6 +76,11 @@ export class TableSet {
   /** Adds a table with string keys. The name is stored in checkpoints, so it must never change. */
   stringTable<V extends Entity>(name: TableName, codec: TableCodec<V>): StringTable<V> {
     return this.#register(new StringTable(this.#context, name, codec));
+  }
+
+  /** Adds a table with a single row, which has the value `initial` until it is written. */
+  singleRow<V extends Entity>(name: TableName, codec: TableCodec<V>, initial: V): SingleRow<V> {
+    return new SingleRow(this.stringTable(name, codec), initial);
   }
 
   /** An estimate of the memory that entities and indexes use, excluding evicted ones. */

@@ -42,6 +42,11 @@ export class Table<V extends Entity> extends EntityTable<number, number, V> {
     this.#indexes = indexes;
   }
 
+  /** Returns the entity for the result of a look-up in an index, which may have found no key. */
+  find(key: number | undefined): V | undefined {
+    return key === undefined ? undefined : this.get(key);
+  }
+
   /** Yields the keys above `lastKey` in ascending order. */
   *keysAfter(lastKey: number): Generator<number> {
     for (const key of this.keysFromPage(this.pageNumber(lastKey))) if (key > lastKey) yield key;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { SlotArray } from '../../../src/state/table/slot-map.js';
@@ -8,9 +8,9 @@ const CAPACITY = 64;
 propertyTest(
   'given any changes, then an array of slots holds what a map holds, in ascending order',
   { quick: 20, full: 200 },
-  (numRuns) => {
+  async (numRuns) => {
     const change = fc.record({ slot: fc.nat(CAPACITY - 1), isDeleted: fc.boolean() });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 300, size: 'max' }), (changes) => {
         const slots = new SlotArray<{ step: number }>(CAPACITY);
         const model = new Map<number, { step: number }>();

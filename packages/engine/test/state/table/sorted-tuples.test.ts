@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import {
@@ -32,10 +32,10 @@ function compare(left: Tuple, right: Tuple): number {
 }
 
 describe('sorted tuples', () => {
-  tableTest([2, 3, 4] as const)('keep %i numbers in order through many splits and merges', (width) => {
+  tableTest([2, 3, 4] as const)('keep %i numbers in order through many splits and merges', async (width) => {
     const small = fc.integer({ min: 0, max: 12 });
     const operation = fc.tuple(fc.boolean(), small, small, small, small);
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(operation, { minLength: 2000, maxLength: 6000, size: 'max' }),
         fc.constantFrom<Tuple>([5, 0, 0, 0], [3, 4, 5, 6]),

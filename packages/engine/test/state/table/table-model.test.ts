@@ -1,7 +1,7 @@
 // Random histories against plain maps: whatever is changed, rolled back, stored, evicted and recovered, the
 // tables and their indexes say what the maps say.
 import assert from 'node:assert/strict';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect } from 'vitest';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import type { StringTable } from '../../../src/state/table/string-table.js';
@@ -163,8 +163,8 @@ describe('a set of tables', () => {
   propertyTest(
     'agrees with plain maps after any history of batches, checkpoints, evictions and crashes',
     { quick: 10, full: 100 },
-    (numRuns) => {
-      fc.assert(
+    async (numRuns) => {
+      await fc.assert(
         fc.property(fc.array(aStep, { maxLength: 120, size: 'max' }), (steps) => {
           const store = new Store();
           let world = new World(store);

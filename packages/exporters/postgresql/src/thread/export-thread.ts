@@ -1,6 +1,6 @@
 /** Runs on the export thread. It keeps the read model's files open, and assigns each partition to an export loop. */
 import { ChangeFeed, type Database, openFeedFile } from '@grevy/read-model/change-feed';
-import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import { SYSTEM_RUNTIME, withTimeout } from '@grevy/runtime';
 import { DRAIN_TIMEOUT_MS, MAX_CONNECTIONS } from '../limits.js';
 import { PartitionExport } from '../partition/partition-export.js';
 import type { ExportSettings } from '../settings.js';
@@ -39,8 +39,7 @@ export class ExportThread {
 
   async #close(): Promise<void> {
     const drained = Promise.all([...this.#loops.values()].map((loop) => loop.drain()));
-    const late = new Promise<void>((resolve) => SYSTEM_RUNTIME.after(DRAIN_TIMEOUT_MS, resolve));
-    await Promise.race([drained, late]);
+    await withTimeout(drained, SYSTEM_RUNTIME, DRAIN_TIMEOUT_MS);
     for (const file of this.#files.keys()) this.#detach(file);
     this.send({ kind: 'closed' });
   }

@@ -1,7 +1,7 @@
 /** Finds and reads the contract of a set of models (docs/reference/contract.md). */
 import { similarNames, type Contract, type JobContract } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
-import { decodeText } from '@grevy/runtime/text-file';
+import { decodeText } from '@grevy/protocol/text';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { MAX_CONTRACT_BYTES } from '../../limits.js';

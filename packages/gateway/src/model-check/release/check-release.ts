@@ -1,5 +1,5 @@
 /** Checks a release against the instances that are running (ADR 304). */
-import type { BoundModel, InstanceGroup, OpenLink, RunningVersion } from '@grevy/api';
+import type { BoundModel, OpenLink, RunningVersion } from '@grevy/api';
 import { formatKeptModel, keptModelAdvice } from '@grevy/api/migration-words';
 import { BreakingChanges, readModelData, Release, type BreakingChange } from '@grevy/bpmn/data-flow';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -80,7 +80,7 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
   if (!changes.isAffected) return [];
   const findings = new Map<string, ReleaseFinding>();
   for (const group of await server.statesOf(processDefinitionKey, { paths: changes.paths })) {
-    const links = openLinksOf(group, current);
+    const links = group.openLinks;
     await loadOpenFiles(open.files, links, bound, server);
     const state = { ...stateOf(group), keptLinks: open.keptAgainst(current, links) };
     const advice = adviceForMigration(links, checking);
@@ -112,15 +112,6 @@ async function checkVersion(running: RunningVersion, checking: Checking): Promis
     }
   }
   return [...findings.values()];
-}
-
-function openLinksOf(
-  { openLinks, tokens }: InstanceGroup,
-  { process, targets }: Linked,
-): readonly OpenLink[] {
-  if (!openLinks && tokens.some(({ elementId }) => targets.has(`${process.id} ${elementId}`)))
-    throw new Error('A broker of Grevy 1.3 does not tell which forms and called instances are open.');
-  return openLinks ?? [];
 }
 
 function formatChange({ link, message }: BreakingChange): string {

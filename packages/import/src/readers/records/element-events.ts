@@ -3,7 +3,7 @@
  * spec 11 §11.2).
  */
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
-import { compareStoredText } from '@grevy/engine';
+import { compareStoredText, joinsTokens } from '@grevy/engine';
 import {
   documentFromEntries,
   INSTANCE_ENTRIES,
@@ -12,7 +12,6 @@ import {
   NO_KEY,
   type ValueOf,
 } from '@grevy/protocol';
-import { joinsTokens } from '../element-rules.js';
 import {
   changeElement,
   deleteEntry,

@@ -2,12 +2,11 @@
 import { inRunningOrder } from '@grevy/engine';
 import {
   entityOfValue,
-  type IdentityEntity,
   type IdentityValueType,
   idOfEntity,
   type Key,
+  partiesOf,
   partitionOfKey,
-  qualifiedId,
 } from '@grevy/protocol';
 import { versionOfValue } from '../../completeness/deployed-versions.js';
 import type { EventOf, FoldedState } from './folded-state.js';
@@ -92,13 +91,7 @@ export function foldIdentity(
   identities.delete(id);
   if (entity.type === 'MEMBERSHIP' || entity.type === 'AUTHORIZATION') return;
   // Memberships and authorizations are deleted too, so that a new entity with the same id does not inherit them.
-  for (const [otherId, other] of identities) if (referencesOf(other).includes(id)) identities.delete(otherId);
-}
-
-function referencesOf({ type, value }: IdentityEntity): readonly string[] {
-  if (type === 'AUTHORIZATION') return [qualifiedId(value.ownerType, value.ownerId)];
-  if (type !== 'MEMBERSHIP') return [];
-  return [qualifiedId(value.containerType, value.containerId), qualifiedId(value.memberType, value.memberId)];
+  for (const [otherId, other] of identities) if (partiesOf(other).includes(id)) identities.delete(otherId);
 }
 
 export function foldClusterVariable(

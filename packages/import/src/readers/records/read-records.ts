@@ -1,9 +1,10 @@
 /** Reads the running instances of a source from the records that it has exported (spec 37 §2 B, ADR 217). */
+import { joinsTokens } from '@grevy/engine';
 import { keyToText, NO_KEY, partitionOfKey, type RecordOf, SECRET_REFERENCE_PREFIX } from '@grevy/protocol';
 import type { BundleItem, Finding, SourceReading, SourceSummary } from '../../bundle/bundle-item.js';
 import { versionOfValue } from '../../completeness/deployed-versions.js';
 import { type RecordSource, type SequenceSign, UnreadableSource } from '../../records/record-source.js';
-import { holdsEventWhileActivating, joinsTokens } from '../element-rules.js';
+import { holdsEventWhileActivating } from '../element-rules.js';
 import { finding } from '../findings.js';
 import { MessageSides } from '../message-sides.js';
 import { ModelFiles } from '../model-files.js';

@@ -26,7 +26,7 @@ import {
 } from '../../completeness/element-needs.js';
 import type { SequenceSign } from '../../records/record-source.js';
 import { entriesOfType } from '../running-instances.js';
-import type { FoldedState, GapCause, PartitionEvidence } from './folded-state.js';
+import { type FoldedState, type GapCause, PartitionEvidence } from './folded-state.js';
 import { FIRST_PARTITION_ID } from './global-events.js';
 
 /** The only value types that the exporters of Camunda 8.8 and later write, unless `includeEnabledRecords` is set. */
@@ -62,15 +62,7 @@ export class PartitionWitness {
     private readonly state: FoldedState,
     private readonly partitionId: number,
   ) {
-    this.#own = state.global.evidence.get(partitionId) ?? {
-      gaps: new Map([['beginning', NO_KEY]]),
-      lastBatches: new Map(),
-      expected: new Set(),
-      batch: -1,
-      lastCreatedKey: NO_KEY,
-      hasBeginning: false,
-      hasLateStart: false,
-    };
+    this.#own = state.global.evidence.get(partitionId) ?? new PartitionEvidence();
     state.global.evidence.set(partitionId, this.#own);
   }
 

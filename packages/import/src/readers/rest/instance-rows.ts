@@ -11,7 +11,6 @@ import type {
   WholeVariable,
 } from '@grevy/api';
 import type { Key } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { KEYS_PER_SEARCH } from '../../limits.js';
 import { keyOf, type SourceApi } from './source-api.js';
 
@@ -243,5 +242,5 @@ export function* inParts<Item>(items: readonly Item[]): Generator<readonly Item[
 function byInstance<Row extends { readonly processInstanceKey: string | null }>(
   rows: readonly Row[],
 ): ByInstance<Row> {
-  return groupBy(rows, ({ processInstanceKey }) => processInstanceKey);
+  return Map.groupBy(rows, ({ processInstanceKey }) => processInstanceKey);
 }

@@ -4,8 +4,7 @@
  */
 import type { ElementInstance } from '@grevy/api';
 import type { FlowNode, SequenceFlow } from '@grevy/bpmn';
-import { groupBy } from '@grevy/protocol/group-by';
-import { joinsTokens } from '../element-rules.js';
+import { joinsTokens } from '@grevy/engine';
 import { putEntry } from '../running-instances.js';
 import { type Derivation, nameOf, type SearchedElement } from './searched-element.js';
 
@@ -96,5 +95,5 @@ function arrivalsOn({ id, source }: SequenceFlow, past: Past): number | undefine
 }
 
 function byId(instances: readonly ElementInstance[]): ById {
-  return groupBy(instances, ({ elementId }) => elementId);
+  return Map.groupBy(instances, ({ elementId }) => elementId);
 }

@@ -1,7 +1,6 @@
 /** Reads a source through the searches of `/v2`, which Camunda has from 8.8 on, also as SaaS (spec 37 §2 C, ADR 217). */
 import type { ProcessInstance } from '@grevy/api';
 import { IMPORT_PARTITION_ID, type Key, keyToText, partitionOfKey, type ValueType } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { BundleItem, Finding, SourceReading } from '../../bundle/bundle-item.js';
 import { evidenceOfState } from '../../completeness/source-evidence.js';
 import { listed } from '../../records/listed.js';
@@ -159,7 +158,7 @@ async function* hierarchiesOf(
 /** Groups instances by their root. It follows the parent keys, because only later Camunda versions return the root's key. */
 function byRoot(instances: readonly ProcessInstance[]): ReadonlyMap<string, readonly ProcessInstance[]> {
   const parents = new Map(instances.map((each) => [each.processInstanceKey, each.parentProcessInstanceKey]));
-  return groupBy(instances, ({ processInstanceKey }) => {
+  return Map.groupBy(instances, ({ processInstanceKey }) => {
     let root = processInstanceKey;
     for (
       let parent = parents.get(root);

@@ -2,7 +2,7 @@
 import type { ElementInstance } from '@grevy/api';
 import type { ExecutableProcess, FlowNode } from '@grevy/bpmn';
 import { BPMN_ELEMENT_TYPES, INSTANCE_ENTRIES, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { changeElement, type RunningInstances } from '../running-instances.js';
 import { stepOf } from './element-state.js';
 import { inKeyOrder, type InstanceRows } from './instance-rows.js';
@@ -62,10 +62,7 @@ export class SearchedInstance {
     for (const row of inKeyOrder(elements)) {
       const added = await this.#addElement(row, active, derivation);
       if (added === undefined) return;
-      active
-        .set(added.element, active.get(added.element) ?? [])
-        .get(added.element)
-        ?.push(added);
+      append(active, added.element, added);
     }
     for (const variable of variables) {
       const scope = this.#elements.get(variable.scopeKey);
@@ -222,5 +219,5 @@ async function reportCompensations(
 function byElement<Row extends { readonly elementInstanceKey: string | null }>(
   rows: readonly Row[],
 ): ReadonlyMap<string | null, readonly Row[]> {
-  return groupBy(rows, ({ elementInstanceKey }) => elementInstanceKey);
+  return Map.groupBy(rows, ({ elementInstanceKey }) => elementInstanceKey);
 }

@@ -2,7 +2,6 @@
 import type { DecisionDefinition, DecisionRequirements, ProcessDefinition, UserTask } from '@grevy/api';
 import { referencesOf } from '@grevy/bpmn';
 import { NO_KEY, utf8Bytes, VALUE_TYPES } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { DeployedResources } from '../deployed-resources.js';
 import { finding } from '../findings.js';
 import { targetsInFile } from '../model-files.js';
@@ -50,7 +49,7 @@ export async function fetchResources(
     if (state === 'DELETED' || state === 'DRAINING') resources.data.deleting.add(processDefinitionKey);
     else if (row.hasStartForm) formPaths.push(`${path}/form`);
   }
-  for (const [formKey, [task]] of groupBy(openTasks, (each) => keyOf(each.formKey)))
+  for (const [formKey, [task]] of Map.groupBy(openTasks, (each) => keyOf(each.formKey)))
     if (formKey > 0) formPaths.push(`/user-tasks/${task?.userTaskKey}/form`);
   for (const path of formPaths) addForm(resources, await api.find<Form>(path));
   await fetchDecisions(api, resources);
@@ -112,7 +111,7 @@ export function completeDefinitions(resources: DeployedResources, context: Start
   const definitions = [...entries.keys()].flatMap((key) =>
     deleting.has(key) ? [] : (resources.definition(key) ?? []),
   );
-  for (const versions of groupBy(definitions, (each) =>
+  for (const versions of Map.groupBy(definitions, (each) =>
     JSON.stringify([each.tenantId, each.bpmnProcessId]),
   ).values()) {
     const latest = versions.reduce((a, b) => (b.version > a.version ? b : a));

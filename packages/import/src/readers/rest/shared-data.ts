@@ -12,6 +12,7 @@ import {
   type IdentityEntity,
   type JsonDocument,
   VALUE_TYPES,
+  wholeJson,
 } from '@grevy/protocol';
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import type { BundleItem, Finding } from '../../bundle/bundle-item.js';
@@ -24,7 +25,6 @@ import {
 } from '../../target/shared-data/job-policies.js';
 import { findingsOfSchedules } from '../../target/shared-data/paused-schedules.js';
 import { keyOf, type SourceApi, unless } from './source-api.js';
-import { jsonOf } from './work-entries.js';
 
 /**
  * The HTTP statuses which mean that the source does not offer a search. 403 is included because a source with an identity
@@ -57,7 +57,7 @@ export async function* sharedData(api: SourceApi, findings: Finding[]): AsyncGen
     const { name, scope } = row;
     const tenantId = scope === 'TENANT' ? (row.tenantId ?? '') : '';
     const path = `/cluster-variables/${scope === 'TENANT' ? `tenants/${encodeURIComponent(tenantId)}` : 'global'}/${encodeURIComponent(name)}`;
-    const value = jsonOf((row.isTruncated ? await api.get<WholeClusterVariable>(path) : row).value);
+    const value = wholeJson((row.isTruncated ? await api.get<WholeClusterVariable>(path) : row).value);
     if (value === undefined)
       throw new UnreadableSource(`The value of the cluster variable '${name}' is not JSON.`);
     if (hasPlaceholder(value))
@@ -91,7 +91,10 @@ async function* identities(search: Search): AsyncGenerator<IdentityEntity, void>
   for (const row of await search('users'))
     yield { type: 'USER', value: VALUE_TYPES.USER.value.create(textsOf(row, ['username', 'name', 'email'])) };
   for (const row of await search('mapping-rules'))
-    yield { type: 'MAPPING_RULE', value: textsOf(row, ['mappingRuleId', 'name', 'claimName', 'claimValue']) };
+    yield {
+      type: 'MAPPING_RULE',
+      value: { ...textsOf(row, ['mappingRuleId', 'name', 'claimName', 'claimValue']), expected: '' },
+    };
   for (const containerType of CONTAINER_TYPES) {
     const { plural, id } = IDENTITY_KINDS[containerType];
     for (const row of await search(plural)) {

@@ -4,19 +4,18 @@
  */
 import type { Incident, Job, UserTask, Variable } from '@grevy/api';
 import {
-  canonicalJson,
   documentFromEntries,
   type EntryOf,
   ERROR_TYPES,
   INSTANCE_ENTRIES,
   type JsonDocument,
   jsonString,
-  type JsonText,
   type Key,
   NO_CATCH_EVENT_FOUND,
   userTaskAttributes,
   type UserTaskAttributes,
   VALUE_TYPES,
+  wholeJson,
 } from '@grevy/protocol';
 import { hasPlaceholder } from '@grevy/protocol/masked-placeholder';
 import { putEntry } from '../running-instances.js';
@@ -149,7 +148,7 @@ function incidentEntry({ value: owner, running }: SearchedElement, incident: Inc
 }
 
 export function addVariable(scope: SearchedElement, variable: Variable, { report }: Derivation): void {
-  const text = jsonOf(variable.value);
+  const text = wholeJson(variable.value);
   if (text === undefined)
     return report(
       'unsearchable-state',
@@ -170,12 +169,6 @@ export function addVariable(scope: SearchedElement, variable: Variable, { report
     type: 'VARIABLE',
     value: { key: keyOf(variable.variableKey), createdMs: 0, value },
   });
-}
-
-/** Returns the canonical form of a JSON text, or undefined unless the text is exactly one JSON value. */
-export function jsonOf(text: string): JsonText | undefined {
-  const result = canonicalJson(text);
-  return result.kind === 'value' && text.slice(result.end).trim() === '' ? result.text : undefined;
 }
 
 function headersOf(headers: Readonly<Record<string, string>> | null | undefined): JsonDocument {

@@ -1,6 +1,5 @@
 /** A row of the state that `zdb state list` prints: `{"cf": …, "key": …, "value": …}` (spec 37 §2 A). */
 import {
-  canonicalJson,
   elementsOf,
   type Key,
   keyFromText,
@@ -8,6 +7,7 @@ import {
   membersOf,
   NO_KEY,
   readForeignValue,
+  wholeJson,
 } from '@grevy/protocol';
 import type { AnyObjectSchema, Infer } from '@grevy/protocol/schema';
 import { ROUNDED_KEYS } from '../../records/record-source.js';
@@ -104,10 +104,8 @@ function membersOfRow(text: string): Members | undefined {
 }
 
 function membersOfObject(text: string): Members | undefined {
-  const row = canonicalJson(text);
-  return row.kind === 'value' && row.type === 'OBJECT' && text.slice(row.end).trim() === ''
-    ? membersOf(row.text)
-    : undefined;
+  const json = wholeJson(text, 'OBJECT');
+  return json === undefined ? undefined : membersOf(json);
 }
 
 export class Fields {

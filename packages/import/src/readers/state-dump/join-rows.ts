@@ -1,7 +1,6 @@
 /** Joins the rows of one partition into its instances, and reports what zdb does not print. */
 import type { JobDefinition } from '@grevy/bpmn';
 import { type EntryOf, type Key, keyToText, type TaskListenerEvent } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { Finding } from '../../bundle/bundle-item.js';
 import { listed } from '../../records/listed.js';
 import { ROUNDED_KEYS } from '../../records/record-source.js';
@@ -185,8 +184,8 @@ function startedListeners(
  */
 function assignLocks({ instances, locks, lockHolders }: DumpedInstances): void {
   const holders = [...lockHolders.keys()].flatMap((key) => instances.instance(key) ?? []);
-  const locksByProcess = groupBy(locks, ({ bpmnProcessId }) => bpmnProcessId);
-  for (const [processId, group] of groupBy(
+  const locksByProcess = Map.groupBy(locks, ({ bpmnProcessId }) => bpmnProcessId);
+  for (const [processId, group] of Map.groupBy(
     holders,
     ({ key }) => instances.element(key)?.instance?.value.bpmnProcessId ?? '',
   )) {

@@ -1,4 +1,5 @@
 /** The last processed positions that the brokers of a paused source report under `/actuator/partitions` (spec 37 §7). */
+import { tryParseJson } from '@grevy/protocol/try-parse-json';
 import { UnreadableSource } from '../../records/record-source.js';
 
 interface PartitionStatus {
@@ -37,12 +38,7 @@ export function sourcePositions(reports: ReadonlyMap<string, string>): ReadonlyM
 }
 
 function statusesOf(name: string, text: string): readonly (readonly [number, PartitionStatus])[] {
-  let report: unknown;
-  try {
-    report = JSON.parse(text);
-  } catch {
-    // Invalid JSON is reported below, like any other unexpected content.
-  }
+  const report = tryParseJson(text);
   const entries =
     typeof report === 'object' && report !== null
       ? Object.entries(report as Readonly<Record<string, unknown>>)

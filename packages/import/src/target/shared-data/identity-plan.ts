@@ -25,10 +25,10 @@ import {
   type IdentityEntity,
   idOfEntity,
   keyToText,
+  qualifiedId,
   RESOURCE_PERMISSIONS,
   subjectOfAuthorization,
 } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { TransportRequest } from '../transport.js';
 import { type Addition, noteIfAny, type SharedDataPlan } from './shared-data.js';
 
@@ -70,9 +70,19 @@ export function planIdentity(
       (entity.type === 'AUTHORIZATION' || !isBuiltIn(entity)) &&
       !foreignRuleIds.some((id) => isForRule(entity, id)),
   );
-  const missing = wanted.filter((entity) => !existing.has(idOfEntity(entity)));
-  const users = missing.flatMap(({ type, value }) => (type === 'USER' ? [value.username] : []));
   const storesUsers = target?.storesUsers ?? true;
+  const knownIds = new Set([...existing.keys(), ...entities.map(idOfEntity)]);
+  // A server that stores the users rejects a member who is not among them, such as a user of the source's OpenID Connect provider.
+  const unknownMemberOf = ({ type, value }: IdentityEntity): string | undefined =>
+    target?.storesUsers === true &&
+    type === 'MEMBERSHIP' &&
+    value.memberType === 'USER' &&
+    !knownIds.has(qualifiedId('USER', value.memberId))
+      ? value.memberId
+      : undefined;
+  const absent = wanted.filter((entity) => !existing.has(idOfEntity(entity)));
+  const missing = absent.filter((entity) => unknownMemberOf(entity) === undefined);
+  const users = missing.flatMap(({ type, value }) => (type === 'USER' ? [value.username] : []));
   const authorizations = planAuthorizations(authorizationsIn(wanted), isFromGrevy, target);
   const additionsOf = (...types: readonly IdentityEntity['type'][]) =>
     missing.filter(({ type }) => types.includes(type)).flatMap(creationOf);
@@ -99,6 +109,11 @@ export function planIdentity(
             'These users are not created, because an OpenID Connect provider manages the users of the server',
             users,
           )),
+      ...noteIfAny(
+        'unknown-members',
+        'These members of groups, roles or tenants are left out, because neither the source nor the server stores such users',
+        [...new Set(absent.flatMap((entity) => unknownMemberOf(entity) ?? []))],
+      ),
       ...authorizations.notes,
     ],
   };
@@ -127,7 +142,11 @@ function creationOf({ type, value }: IdentityEntity): readonly Addition[] {
     case 'USER':
       // The command requires a password, so a random one is set and never revealed.
       return [
-        creation({ type, id: value.username }, value, { password: randomBytes(32).toString('base64url') }),
+        creation(
+          { type, id: value.username },
+          { name: value.name, email: value.email },
+          { password: randomBytes(32).toString('base64url') },
+        ),
       ];
     case 'CONTAINER':
       return [creation({ type: value.containerType, id: value.id }, value)];
@@ -238,7 +257,7 @@ function formatGrant(value: AuthorizationValue, permissions: readonly string[]):
  * all resources or on a list of processes, decisions and messages.
  */
 function grantsOf(assignments: readonly RoleAssignment[]): readonly Addition[] {
-  const requests = groupBy(assignments, (each) =>
+  const requests = Map.groupBy(assignments, (each) =>
     JSON.stringify([each.ownerType, each.ownerId, each.role, each.scope.kind === 'all']),
   );
   return [...requests.values()].flatMap((group) => {

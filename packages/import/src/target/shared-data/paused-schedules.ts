@@ -12,17 +12,10 @@ interface ScheduleList {
   readonly items?: readonly Schedule[];
 }
 
-/** The statuses with which a Grevy before 1.3, or one with an unfinished upgrade, rejects the route of schedules. */
-const WITHOUT_PAUSES = [404, 405, 409];
-
 export async function findingsOfSchedules(
   get: (path: string) => Promise<ScheduleList>,
 ): Promise<readonly Finding[]> {
-  const { items = [] } = await get('/grevy/schedules').catch((error: unknown): ScheduleList => {
-    if (error instanceof Error && 'status' in error && WITHOUT_PAUSES.includes(Number(error.status)))
-      return {};
-    throw error;
-  });
+  const { items = [] } = await get('/grevy/schedules');
   const names = items
     .filter(({ paused }) => paused)
     .map(({ tenantId, processDefinitionId, elementId }) => {

@@ -47,7 +47,7 @@ export async function readIdentity(
   for (const { username, name, email } of storesUsers ? await server.search<UserResult>('/users/search') : [])
     entities.push({
       type: 'USER',
-      value: { username, name: name ?? '', email: email ?? '', passwordHash: '', usernameUse: 'NONE' },
+      value: VALUE_TYPES.USER.value.create({ username, name: name ?? '', email: email ?? '' }),
     });
   for (const rule of await server.search<MappingRuleResult>('/mapping-rules/search'))
     entities.push({ type: 'MAPPING_RULE', value: VALUE_TYPES.MAPPING_RULE.value.create(rule) });

@@ -4,6 +4,7 @@
  */
 import { ADMIN_ROLE_ID } from '@grevy/identity';
 import type { IdentityEntity, ValueOf } from '@grevy/protocol';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { Bundle } from '../../bundle/bundle.js';
 import { SHARED_DATA_REQUESTS_IN_FLIGHT } from '../../limits.js';
 import { pipeline } from '../pipeline.js';
@@ -67,7 +68,8 @@ export async function applySharedData(
         if (!(error instanceof ServerError) || ![400, 403, 404, 409, 413].includes(error.status)) throw error;
         // ALREADY_EXISTS normally means that an earlier attempt of this request succeeded but its response was lost. The
         // exception is a mapping rule whose token claim is used by another rule, which is a real conflict.
-        const isRepeated = error.title === 'ALREADY_EXISTS' && !error.message.includes('same claim');
+        const isRepeated =
+          error.title === 'ALREADY_EXISTS' && errorReasonOf(error.message)?.kind !== 'CLAIM_TAKEN';
         if (!isRepeated) rejected.push({ kind, subject, reason: error.message });
       }
       onProgress(++done, total);

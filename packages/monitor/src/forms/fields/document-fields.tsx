@@ -11,18 +11,19 @@ import {
   useExpressionEvaluation,
 } from '@bpmn-io/form-js-viewer';
 import type { ComponentChild } from 'preact';
-import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { texts } from '../../texts/texts.js';
 import { mountDocumentLink } from '../../values/document-link.js';
 import { hasAddress } from '../../values/document-parts.js';
 import { addressOf, expectedReferenceOf, fileNameOf, isUploaded } from '../documents.js';
 import { type Data, isData, listOf, valueAt } from '../schema.js';
+import type { FileRegistry } from './bound-field.js';
 import type { FieldProps } from './field.js';
 
 type PreviewProps = FieldProps<{ readonly id: string; readonly dataSource?: string }>;
 
 interface Services {
-  getService(name: 'fileRegistry'): { getFiles(key: unknown): readonly File[] };
+  getService(name: 'fileRegistry'): FileRegistry;
 }
 
 const Scope = LocalExpressionContext.Provider;
@@ -55,35 +56,78 @@ export function DocumentsField(props: PreviewProps) {
 
 DocumentsField.config = DocumentPreview.config;
 
-/** Renders a file picker. If the picker is read-only or disabled, it lists the uploaded documents. */
+/** Renders a file picker, and lists its files. If the picker is editable, each file can be removed. */
 export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
-  const files = useFiles(props.value);
-  const isListed = (props.readonly || props.disabled) && files.every(isUploaded);
-  const documents = isListed ? files.map(expectedReferenceOf).filter(hasAddress) : [];
+  const services: Services = useContext(FormContext);
+  const registry = services.getService('fileRegistry');
+  const key = String(props.value);
+  const files = registry.getFiles(key);
+  const isLocked = props.readonly || props.disabled;
+  const remove = (file: File) => {
+    registry.setFiles(
+      key,
+      files.filter((each) => each !== file),
+    );
+    props.onChange({ value: key });
+  };
   return (
-    <div class="form-files">
+    <div class={isLocked ? 'form-files locked' : 'form-files'}>
       <FilePicker {...props} />
-      {documents.map((document, index) => (
-        <DocumentRow key={`${index} ${addressOf(document)}`} document={document} />
-      ))}
+      {files.map((file, index) => {
+        const document = expectedReferenceOf(file);
+        const removal = !isLocked && (
+          <button
+            type="button"
+            aria-label={texts.documents.removeOne(file.name)}
+            onClick={() => remove(file)}
+          >
+            {texts.documents.remove}
+          </button>
+        );
+        return isUploaded(file) ? (
+          <DocumentRow key={`${index} ${addressOf(document)}`} document={document} action={removal} />
+        ) : (
+          <div class="form-document" key={index}>
+            <ChosenFile file={file} />
+            {removal}
+          </div>
+        );
+      })}
     </div>
   );
 }
 
 FilePickerField.config = FilePicker.config;
 
-function useFiles(key: unknown): readonly File[] {
-  const services: Services = useContext(FormContext);
-  return services.getService('fileRegistry').getFiles(key);
+/** A link to a file that is not uploaded yet. Its type is neutral, so that a browser never runs it as a page of this origin. */
+function ChosenFile({ file }: { file: File }) {
+  const address = useMemo(
+    () => URL.createObjectURL(new Blob([file], { type: 'application/octet-stream' })),
+    [file],
+  );
+  useLayoutEffect(() => () => URL.revokeObjectURL(address), [address]);
+  return (
+    <span class="document">
+      <a class="link" href={address} download={file.name} data-outside>
+        <bdi>{file.name}</bdi>
+      </a>
+    </span>
+  );
 }
 
-function DocumentRow({ document, children: preview }: { document: Data; children?: ComponentChild }) {
+interface DocumentRowProps {
+  readonly document: Data;
+  readonly action?: ComponentChild;
+  readonly children?: ComponentChild;
+}
+
+function DocumentRow({ document, action, children: preview }: DocumentRowProps) {
   const [isOpen, setOpen] = useState(false);
   const [isBroken, setBroken] = useState(false);
   const link = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => (link.current === null ? undefined : mountDocumentLink(link.current, document)), []);
   const type = String(valueAt(document, ['metadata', 'contentType'])).toLowerCase();
-  const isImage = type.startsWith('image/') && !isBroken;
+  const isImage = type.startsWith('image/') && hasAddress(document) && !isBroken;
   // The browsers of many phones cannot show a PDF inside a page.
   const canPreview = isImage || (type === 'application/pdf' && navigator.pdfViewerEnabled);
   return (
@@ -103,6 +147,7 @@ function DocumentRow({ document, children: preview }: { document: Data; children
             {isOpen ? texts.close : texts.documents.preview}
           </button>
         )}
+        {action}
       </div>
       {isOpen && preview}
     </>

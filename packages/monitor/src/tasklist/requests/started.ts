@@ -14,7 +14,7 @@ const NO_BREAK_SPACE = '\u00a0';
 
 /**
  * Tells the user that the instance has started, and opens its first task or its request page. It never rejects: a query may fail,
- * for example during a rolling upgrade, but the instance has started anyway.
+ * for example during a failover, but the instance has started anyway.
  */
 export async function showStarted(
   processInstanceKey: string,

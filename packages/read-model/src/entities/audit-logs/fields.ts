@@ -125,8 +125,9 @@ export const AUDIT_LOG_FIELDS = searchableOf('audit-logs', {
     decisionRequirementsId: text(
       referOptionally('requirements', 'decisionRequirements', 'key', 'requirementsId'),
     ),
+    // The entry of a rejected evaluation has the decision's ID as its entity key.
     decisionEvaluationKey: ofEntity(
-      `(CASE WHEN ${IS_EVALUATION} THEN entityKey END)`,
+      `(CASE WHEN ${IS_EVALUATION} AND typeof(entityKey) <> 'text' THEN entityKey END)`,
       ownerIn('decisionInstances', 'evaluation'),
     ),
     deploymentKey: key('deployment'),

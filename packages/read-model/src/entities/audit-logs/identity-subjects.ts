@@ -39,7 +39,9 @@ export function subjectOfIdentity(identity: IdentityValue): Partial<AuditRow> {
   }
 }
 
-export function subjectOfReadyRole(value: Omit<ReadyRoleValue, 'isExternal'>): Partial<AuditRow> {
+export function subjectOfReadyRole(
+  value: Omit<ReadyRoleValue, 'isExternal' | 'confirmedScopes'>,
+): Partial<AuditRow> {
   const { ownerType, ownerId, role, scopes } = value;
   return {
     tenantId: DEFAULT_TENANT_ID,

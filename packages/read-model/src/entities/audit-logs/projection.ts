@@ -272,10 +272,12 @@ export class AuditLog {
 }
 
 function subjectOfRejection({ row, command }: OpenEntry, { valueType, rejectionReason }: AnyRecord): Subject {
-  const instructions = valueType === 'PROCESS_INSTANCE_CREATION' ? row.description : null;
+  const instructions = valueType === 'PROCESS_INSTANCE_CREATION' ? (row.description ?? '') : '';
   const detail = withNote(
     withoutBusinessId(rejectionReason),
-    instructions?.slice(0, MAX_REJECTED_INSTRUCTIONS_LENGTH),
+    instructions.length > MAX_REJECTED_INSTRUCTIONS_LENGTH
+      ? `${instructions.slice(0, MAX_REJECTED_INSTRUCTIONS_LENGTH - 1)}…`
+      : instructions,
   );
   return {
     result: AuditResult.FAIL,

@@ -7,7 +7,6 @@ import {
   SUB_PROCESSES,
   THROW_EVENTS,
 } from '@grevy/bpmn/document';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { XmlElement } from '@grevy/xml';
 import { processIn } from '../process-definitions/model-description.js';
 
@@ -33,7 +32,7 @@ function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void
     source.next.push(target);
     target.previous.push(source);
   };
-  const catchEvents = groupBy(
+  const catchEvents = Map.groupBy(
     children.filter(({ localName }) => localName === 'intermediateCatchEvent'),
     linkOf,
   );

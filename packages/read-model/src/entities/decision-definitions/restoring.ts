@@ -5,11 +5,6 @@ import type { DecisionDefinitionTables } from './row.js';
 
 export const DECISION_DEFINITION_RESTORING: Restoring<DecisionDefinitionTables> = {
   isDeployed: true,
-  fromState: async (restoration) => {
-    const { tables, running } = restoration;
-    await restoration.each(running.decisions, (entry) =>
-      applyDecision(tables, restoration.eventOf(entry, 'CREATED')),
-    );
-  },
+  fromState: (restoration) => restoration.project(restoration.running.decisions, 'CREATED', applyDecision),
   olderRows: { decisions: HISTORY },
 };

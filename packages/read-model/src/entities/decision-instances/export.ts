@@ -1,5 +1,5 @@
 /** The exported columns of evaluated decisions. */
-import { FULL_ACCESS } from '@grevy/protocol';
+import { FULL_ACCESS, getOrCreate } from '@grevy/protocol';
 import {
   type ExportContext,
   type ExportedValue,
@@ -90,13 +90,10 @@ export const DECISION_INSTANCE_EXPORT = {
 function exposureIn(context: ExportContext, names: MaskedNames, key: string, decisionId: string): Exposure {
   const known = exposures.get(context) ?? new Map<string, Exposure>();
   exposures.set(context, known);
-  let exposure = known.get(key);
-  if (exposure === undefined) {
+  return getOrCreate(known, key, () => {
     const file = definitionResource(context.database, { kind: 'decision-definitions', key }, FULL_ACCESS);
-    exposure = exposureOfDecision(file?.content ?? '', decisionId, names);
-    known.set(key, exposure);
-  }
-  return exposure;
+    return exposureOfDecision(file?.content ?? '', decisionId, names);
+  });
 }
 
 function namedValue(id: string, name: string, json: string): string {

@@ -5,11 +5,7 @@ import type { DecisionRequirementsTables } from './row.js';
 
 export const DECISION_REQUIREMENTS_RESTORING: Restoring<DecisionRequirementsTables> = {
   isDeployed: true,
-  fromState: async (restoration) => {
-    const { tables, running } = restoration;
-    await restoration.each(running.decisionRequirements, (entry) =>
-      applyDecisionRequirements(tables, restoration.eventOf(entry, 'CREATED')),
-    );
-  },
+  fromState: (restoration) =>
+    restoration.project(restoration.running.decisionRequirements, 'CREATED', applyDecisionRequirements),
   olderRows: { decisionRequirements: HISTORY },
 };

@@ -1,6 +1,6 @@
 /** The searchable fields of element instances. */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
-import { boolean, date, enumeration, key, keyLiteral, text } from '../../search/field.js';
+import { boolean, date, enumeration, key, text } from '../../search/field.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import { LIFE_STATES } from '../../storage/states.js';
@@ -27,6 +27,14 @@ export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
   fields: {
     ...PLACE,
     elementInstanceKey: { ...key('key'), isRequired: true },
+    elementInstanceScopeKey: {
+      ...key('coalesce(scope, instance)'),
+      equals: (scope) => ({
+        sql: `(instance = coalesce((SELECT instance FROM elementInstances scoping WHERE scoping.key = ?), ?)
+          AND coalesce(scope, instance) = ?)`,
+        parameters: [scope, scope, scope],
+      }),
+    },
     startDate: {
       ...date('startedMs'),
       isRequired: true,
@@ -46,16 +54,5 @@ export const ELEMENT_INSTANCE_FIELDS = searchableOf('element-instances', {
   },
   lookUps: elementLookUps((filter) => asksOnlyFor(filter, 'hasIncident', (value) => value === 'true')),
   groupedBy: ['element'],
-  special: {
-    /** Matches the direct children of a process instance or of an element instance. */
-    elementInstanceScopeKey(value) {
-      const scope = keyLiteral(value);
-      const instance = `(SELECT instance FROM elementInstances scoping WHERE scoping.key = ${scope})`;
-      return {
-        sql: `(instance = coalesce(${instance}, ${scope}) AND coalesce(scope, instance) = ${scope})`,
-        parameters: [],
-      };
-    },
-  },
   variablesOf: { column: 'key', in: 'scope', instance: 'instance' },
 });

@@ -11,15 +11,9 @@ export const EVENT_SUBSCRIPTION_RESTORING: Restoring<EventSubscriptionTables> = 
 
 async function restoreEventSubscriptions(restoration: Restoration): Promise<void> {
   const { tables, running } = restoration;
-  await restoration.each(running.timers, (entry) =>
-    applyTimer(tables, restoration.eventOf(entry, 'CREATED')),
-  );
-  await restoration.each(running.signalSubscriptions, (entry) =>
-    applySignalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
-  );
-  await restoration.each(running.conditionalSubscriptions, (entry) =>
-    applyConditionalSubscription(tables, restoration.eventOf(entry, 'CREATED')),
-  );
+  await restoration.project(running.timers, 'CREATED', applyTimer);
+  await restoration.project(running.signalSubscriptions, 'CREATED', applySignalSubscription);
+  await restoration.project(running.conditionalSubscriptions, 'CREATED', applyConditionalSubscription);
   for (const table of ['timers', 'signalSubscriptions', 'conditionalSubscriptions'] as const) {
     for await (const key of restoration.endedUnseen(table, 'true', running[table])) tables[table].remove(key);
   }

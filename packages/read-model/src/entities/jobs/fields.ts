@@ -1,4 +1,5 @@
 /** The searchable fields of jobs. */
+import { OPEN_JOB_STATES } from '@grevy/api/search';
 import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '@grevy/protocol';
 import type { Comparison, Filter } from '../../query.js';
 import { boolean, date, enumeration, integer, json, key, optionalBoolean, text } from '../../search/field.js';
@@ -16,15 +17,7 @@ import {
 import { IS_OPEN_JOB, JOB_STATES, JobPhase, priorityOfJob } from './row.js';
 
 /** A job in one of these states has not ended. */
-const OPEN_STATES: ReadonlySet<string | undefined> = new Set([
-  'CREATED',
-  'FAILED',
-  'TIMED_OUT',
-  'RETRIES_UPDATED',
-  'MIGRATED',
-  'PRIORITY_UPDATED',
-  'TIMEOUT_UPDATED',
-]);
+const OPEN_STATES: ReadonlySet<string | undefined> = new Set(OPEN_JOB_STATES);
 
 /** Returns SQL for a column of a job's listener result, which is null unless the job is a completed task listener job. */
 const ofListenerResult = (column: string): string =>

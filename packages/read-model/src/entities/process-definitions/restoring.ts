@@ -7,9 +7,7 @@ export const PROCESS_DEFINITION_RESTORING: Restoring<ProcessDefinitionTables> = 
   isDeployed: true,
   fromState: async (restoration) => {
     const { tables, running } = restoration;
-    await restoration.each(running.processes, (entry) =>
-      applyProcess(tables, restoration.eventOf(entry, 'CREATED')),
-    );
+    await restoration.project(running.processes, 'CREATED', applyProcess);
     tables.database.exec('DELETE FROM drainingDefinitions');
     for (const value of running.drainingDefinitions) applyDraining(tables, value, true);
   },

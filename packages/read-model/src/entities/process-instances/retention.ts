@@ -1,11 +1,12 @@
 /** A process instance is removed when its retention has passed. `retention/remove-expired.ts` selects those instances. */
 import { FINISHED_HOURS } from '../../limits.js';
 import {
-  IN_INSTANCES,
   COUNTER,
   FIRST_PARTITION,
+  IN_INSTANCES,
   PART_OF_INSTANCE,
   partitionOf,
+  SWEPT_PART_OF_INSTANCE,
   type TableRule,
   type TableRules,
 } from '../../retention/table-rule.js';
@@ -20,12 +21,7 @@ export const PROCESS_INSTANCE_RETENTION: TableRules<ProcessInstanceTables> = {
   instanceStarters: PART_OF_INSTANCE,
   instanceTerminations: PART_OF_INSTANCE,
   suspendedInstances: PART_OF_INSTANCE,
-  endedSuspensions: {
-    ...PART_OF_INSTANCE,
-    expired: 'NOT EXISTS (SELECT 1 FROM processInstances WHERE key = instance)',
-    isCheckedInParts: true,
-    retentionMs: 0,
-  },
+  endedSuspensions: SWEPT_PART_OF_INSTANCE,
   processInstances: BY_OWN_KEY,
   instanceCounts: COUNTER,
   hourlyCounts: COUNTER,

@@ -8,13 +8,8 @@ import type { ResourceTables } from './row.js';
 export const RESOURCE_RESTORING: Restoring<ResourceTables> = {
   isDeployed: true,
   fromState: async (restoration) => {
-    const { tables, running } = restoration;
-    await restoration.each(running.forms, (entry) =>
-      applyForm(tables, restoration.eventOf(entry, 'CREATED')),
-    );
-    await restoration.each(running.resources, (entry) =>
-      applyResource(tables, restoration.eventOf(entry, 'CREATED')),
-    );
+    await restoration.project(restoration.running.forms, 'CREATED', applyForm);
+    await restoration.project(restoration.running.resources, 'CREATED', applyResource);
   },
   olderRows: {
     forms: HISTORY,

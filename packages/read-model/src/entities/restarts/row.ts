@@ -34,11 +34,13 @@ export interface InstanceRestartRow {
   readonly restoredProgress: string | null;
   readonly restoredActivities: string | null;
   readonly notice: string | null;
+  /** The correlation key of a start message, if the instance has taken its lock over from its source. */
+  readonly lockedKey: string | null;
 }
 
 /**
  * Records the log position at which an element instance began to terminate, which a restart needs. Such a row is written only for
- * root process instances, user tasks, and scopes with tokens waiting at joins.
+ * root process instances, user tasks, elements with timers, and scopes with tokens waiting at joins.
  */
 export interface TerminatingElementRow {
   readonly key: number;
@@ -46,4 +48,6 @@ export interface TerminatingElementRow {
   readonly since: number;
   /** A copy of the scope's column `tokens`, which is cleared when the scope ends. */
   readonly tokens: string | null;
+  /** A JSON object with the due date and the repetitions of each canceled timer, by event ID. Releases before 2.0 leave it null. */
+  readonly timers: string | null;
 }

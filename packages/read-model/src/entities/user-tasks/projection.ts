@@ -2,9 +2,9 @@
 import {
   EMPTY_DOCUMENT,
   epochMsOfTaskDate,
-  type EventIntentOf,
   type JobValue,
   USER_TASK_JOB_TYPE,
+  USER_TASK_STATE_AFTER,
   type UserTaskAttributes,
   userTaskOfHeaders,
   type UserTaskOfJob,
@@ -15,28 +15,6 @@ import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { JOB_STATES } from '../jobs/row.js';
 import { noteAssignment } from '../usage/projection.js';
 import { hasEnded, USER_TASK_STATES, type UserTaskRow, type UserTaskState } from './row.js';
-
-/**
- * The state of a task after each event. An event that begins a transition, such as ASSIGNING, changes only the state. The other
- * columns change when the transition ends.
- */
-const STATES: Readonly<Record<Exclude<EventIntentOf<'USER_TASK'>, 'CORRECTED'>, UserTaskState>> = {
-  CREATING: 'CREATING',
-  CREATED: 'CREATED',
-  ASSIGNING: 'ASSIGNING',
-  CLAIMING: 'ASSIGNING',
-  ASSIGNED: 'CREATED',
-  ASSIGNMENT_DENIED: 'CREATED',
-  UPDATING: 'UPDATING',
-  UPDATED: 'CREATED',
-  UPDATE_DENIED: 'CREATED',
-  COMPLETING: 'COMPLETING',
-  COMPLETED: 'COMPLETED',
-  COMPLETION_DENIED: 'CREATED',
-  CANCELING: 'CANCELING',
-  CANCELED: 'CANCELED',
-  MIGRATED: 'CREATED',
-};
 
 export type UserTaskEvents = 'USER_TASK' | 'JOB';
 
@@ -55,7 +33,8 @@ export function applyUserTask(
   const known = userTasks.find(key);
   // A task that waits for a listener keeps its state when it is migrated.
   const keptState = intent === 'MIGRATED' && known !== undefined ? USER_TASK_STATES[known.state] : undefined;
-  const state = keptState ?? (STATES as Partial<Record<string, UserTaskState>>)[intent];
+  // An event that begins a transition, such as ASSIGNING, changes only the state. The other columns change when it ends.
+  const state = keptState ?? (USER_TASK_STATE_AFTER as Partial<Record<string, UserTaskState>>)[intent];
   if (state === undefined) return;
   tables.changes.touch(value.processInstanceKey, value.processDefinitionKey);
   const columns = { state: USER_TASK_STATES.indexOf(state), endedMs: hasEnded(state) ? timestamp : null };

@@ -3,6 +3,7 @@ import {
   IN_INSTANCES,
   PART_OF_INSTANCE,
   partitionOf,
+  SWEPT_PART_OF_INSTANCE,
   type TableRule,
   type TableRules,
   TRIMMED_ELEMENTS,
@@ -44,12 +45,7 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
     retentionMs: 0,
   },
   formerValues: { ...ofVariable('variable'), trimmed: IS_TRIMMED_VALUE },
-  trimmedInstances: {
-    ...PART_OF_INSTANCE,
-    expired: 'NOT EXISTS (SELECT 1 FROM processInstances WHERE key = instance)',
-    isCheckedInParts: true,
-    retentionMs: 0,
-  },
+  trimmedInstances: SWEPT_PART_OF_INSTANCE,
   // Each row of this table is a placeholder for a calling process instance whose history was removed. The row is kept until the
   // last instance that it has called is removed too.
   removedCallers: {

@@ -1,6 +1,6 @@
 /** Reads the values that can serve as the display name of a process instance, for many instances or user tasks at a time. */
 import { type CaseSources, type CaseVariable, DISPLAY_NAME, IDENTIFIER_ENDINGS } from '@grevy/api/search';
-import { isNotDropped } from '../../entities/variables/row.js';
+import { isNotDropped, type VariableRow as StoredVariable } from '../../entities/variables/row.js';
 import type { MaskedNames } from '../../masking/masked-names.js';
 import { columnAtEnd } from '../../search/ended-task-variables.js';
 import { isReadFrom } from '../../storage/long-search.js';
@@ -33,14 +33,7 @@ export interface CaseRow extends SubjectRow, CaseSources {
   readonly localVariables: readonly CaseVariable[];
 }
 
-interface VariableRow {
-  readonly key: number;
-  readonly isTruncated: number;
-  readonly instance: number;
-  readonly scope: number | null;
-  readonly name: number;
-  readonly value: string;
-}
+type VariableRow = Pick<StoredVariable, 'key' | 'isTruncated' | 'instance' | 'scope' | 'name' | 'value'>;
 
 /** The variables of one process instance whose values may serve as its display name. */
 interface NamingVariables {

@@ -1,4 +1,5 @@
 /** Finds the element instance that has received each message and each signal of an instance. */
+import { getOrCreate } from '@grevy/protocol';
 import { NoteKind } from '../../entities/instance-notes/row.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -58,13 +59,11 @@ export class Arrivals {
   }
 
   #of(instance: number): OfInstance {
-    const known = this.#known.get(instance);
-    if (known !== undefined) return known;
-    const all = this.database.prepare<Arrival>(ARRIVALS).all(instance);
-    const receivers = all.length === 0 ? [] : this.database.prepare<Receiver>(RECEIVERS).all(instance);
-    const found = { all, byReceiver: paired(all, receivers) };
-    this.#known.set(instance, found);
-    return found;
+    return getOrCreate(this.#known, instance, () => {
+      const all = this.database.prepare<Arrival>(ARRIVALS).all(instance);
+      const receivers = all.length === 0 ? [] : this.database.prepare<Receiver>(RECEIVERS).all(instance);
+      return { all, byReceiver: paired(all, receivers) };
+    });
   }
 }
 

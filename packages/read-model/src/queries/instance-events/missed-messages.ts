@@ -6,7 +6,6 @@
 import type { Actor } from '@grevy/api';
 import { describeNearMiss, nearMisses, type SentMessage, type Subscription } from '@grevy/api/near-misses';
 import type { Access } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
 import { senderIn } from '../../entities/messages/senders.js';
@@ -85,7 +84,7 @@ export function missedMessagesQuery(
 }
 
 export function missedMessages(database: Database, query: MissedMessagesQuery): readonly MissedMessage[] {
-  const byAddress = groupBy(query.subscriptions, (each) =>
+  const byAddress = Map.groupBy(query.subscriptions, (each) =>
     JSON.stringify([each.correlationKey, each.messageName, each.tenantId]),
   );
   const messages = database.prepare<MessageRow & { businessId: string | null }>(MESSAGES);

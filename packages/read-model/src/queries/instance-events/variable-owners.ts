@@ -3,6 +3,7 @@
  * completion of a task. Values that fit no event, such as the inputs of a task that is still active, get an event of their own.
  */
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
+import { append } from '@grevy/protocol/grouping';
 import type { ElementInstanceRow } from '../../entities/element-instances/row.js';
 import { JOB_STATES } from '../../entities/jobs/row.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
@@ -132,9 +133,7 @@ export class VariableOwners {
         ? { source: 'failure', key: failure.position }
         : (ownerOfCopy(write) ?? this.#ownerOf(write, instance));
       const id = `${source} ${key}`;
-      const writes = this.#writes.get(id) ?? [];
-      writes.push({ ...write, isInput });
-      this.#writes.set(id, writes);
+      append(this.#writes, id, { isInput, ...write });
     }
   }
 

@@ -1,18 +1,13 @@
 /** Throughput, durations and incidents of a process, over time and by version. It reads counters only. */
 import type { Access } from '@grevy/protocol';
+import type { HourlyCountRow } from '../../entities/process-instances/row.js';
 import { added, combined } from '../../merging/combined-rows.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import type { Database } from '../../storage/sqlite.js';
 import { Measure } from '../../storage/states.js';
 import { hasNoValues, type QueryDefinition } from '../query-definition.js';
 import { addTo, sumOfHistograms, type Histogram } from './histogram.js';
-import {
-  hourlyCountsOf,
-  selectedVersions,
-  type HourlyCount,
-  type Period,
-  type VersionSelection,
-} from './selection.js';
+import { hourlyCountsOf, selectedVersions, type Period, type VersionSelection } from './selection.js';
 
 export interface ProcessTrendQuery extends VersionSelection, Period {
   readonly intervalHours: number;
@@ -84,7 +79,7 @@ function noTotals(): Tally {
   return { started: 0, hadIncident: 0, completed: 0, canceled: 0, durations: [] };
 }
 
-function tally(totals: Tally, { measure, n }: HourlyCount): void {
+function tally(totals: Tally, { measure, n }: HourlyCountRow): void {
   if (measure === Measure.STARTED) totals.started += n;
   else if (measure === Measure.HAD_INCIDENT) totals.hadIncident += n;
   else if (measure === Measure.CANCELED) totals.canceled += n;

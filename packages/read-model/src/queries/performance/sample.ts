@@ -1,6 +1,7 @@
 /** Chooses a sample of instances when reading all of them would take too long. */
+import type { HourlyCountRow } from '../../entities/process-instances/row.js';
 import { MAX_SAMPLED_INSTANCES } from '../../limits.js';
-import { numbersIn, type HourlyCount } from './selection.js';
+import { numbersIn } from './selection.js';
 
 export interface Sample {
   readonly total: number;
@@ -16,8 +17,8 @@ export interface Sample {
  * @param select returns `size` instance keys of one hourly count, as a comma-separated string
  */
 export function sampleOf(
-  counts: readonly HourlyCount[],
-  select: (count: HourlyCount, size: number) => string | null | undefined,
+  counts: readonly HourlyCountRow[],
+  select: (count: HourlyCountRow, size: number) => string | null | undefined,
 ): Sample {
   const total = counts.reduce((sum, { n }) => sum + n, 0);
   const wanted = Math.min(total, MAX_SAMPLED_INSTANCES);

@@ -1,5 +1,6 @@
 /** Selects the versions and the period of a query about performance, and reads their hourly counts. */
 import type { Access } from '@grevy/protocol';
+import type { HourlyCountRow } from '../../entities/process-instances/row.js';
 import { HOUR_MS } from '../../storage/column-values.js';
 import type { Database, SqlValue } from '../../storage/sqlite.js';
 import { isDefinitionVisible, keyOf, keyTextOf } from '../result-rows.js';
@@ -62,14 +63,6 @@ function conditionOf({
   ];
 }
 
-/** A row of `hourlyCounts`. */
-export interface HourlyCount {
-  readonly definition: number;
-  readonly hour: number;
-  readonly measure: number;
-  readonly n: number;
-}
-
 /**
  * Reads the hourly counts of the versions in a period.
  * @param measures an SQL condition on the column `measure`
@@ -79,13 +72,13 @@ export function hourlyCountsOf(
   versions: readonly Version[],
   { fromHour, toHour }: Period,
   measures = 'true',
-): readonly HourlyCount[] {
+): readonly HourlyCountRow[] {
   // The columns are concatenated, because reading three strings is many times faster than reading a hundred thousand rows.
   const select = database.prepare<Record<'hours' | 'measures' | 'counts', string | null>>(
     `SELECT group_concat(hour) AS hours, group_concat(measure) AS measures, group_concat(n) AS counts
      FROM hourlyCounts WHERE definition = ? AND hour >= ? AND hour < ? AND n > 0 AND ${measures}`,
   );
-  const found: HourlyCount[] = [];
+  const found: HourlyCountRow[] = [];
   for (const { key: definition } of versions) {
     const row = select.get(definition, fromHour, toHour);
     const [measures, counts] = [numbersIn(row?.measures), numbersIn(row?.counts)];

@@ -7,12 +7,14 @@ import {
   ERROR_TYPES,
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
+  type RestoredElement,
+  type UserTaskAttributes,
 } from '@grevy/protocol';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { AuditResult } from '../../entities/audit-logs/row.js';
-import { JOB_STATES } from '../../entities/jobs/row.js';
+import { JOB_STATES, priorityOfJob } from '../../entities/jobs/row.js';
 import type { ProcessInstanceRow } from '../../entities/process-instances/row.js';
-import { USER_TASK_STATES } from '../../entities/user-tasks/row.js';
+import { USER_TASK_STATES, type UserTaskRow } from '../../entities/user-tasks/row.js';
 import { MAX_RESTARTED_ELEMENTS } from '../../limits.js';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../../search/variable-value.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -22,6 +24,8 @@ export interface Cancellation {
   readonly position: number;
   /** Whether the table `terminatingElements` has recorded the element instances that this cancellation terminated. */
   readonly isNoted: boolean;
+  /** Whether that table has their timers too. */
+  readonly hasTimers: boolean;
 }
 
 /** The element types whose inner elements are not listed, because a restart repeats such an element as a whole or not at all. */
@@ -39,7 +43,7 @@ const LISTED = '(SELECT value FROM json_each(?2))';
  */
 const CANCELLATION = `
   SELECT iif(EXISTS (SELECT 1 FROM elementInstances WHERE instance = ?1 AND until > n.since), n.since, commandPosition) AS position,
-    n.since IS NOT NULL AS isNoted
+    n.since IS NOT NULL AS isNoted, n.timers IS NOT NULL AS hasTimers
   FROM instanceTerminations t LEFT JOIN terminatingElements n ON n.instance = ?1 AND n.key = ?1 WHERE t.instance = ?1`;
 
 const ELEMENTS = `
@@ -51,6 +55,7 @@ const ELEMENTS = `
       AND c.type NOT IN (${UNLISTED_CONTENT.map((type) => BPMN_ELEMENT_TYPES.indexOf(type)).join()})
     LIMIT ${MAX_RESTARTED_ELEMENTS + 1})
   SELECT c.key, scopeKey, coalesce(e.elementId, '') AS elementId, c.type, c.since,
+    EXISTS (SELECT 1 FROM instanceRestarts r WHERE r.instance = ?1 AND r.since > c.since) AS isRestored,
     iif(c.called IS NULL, NULL, coalesce((SELECT state FROM processInstances WHERE key = c.called), ${TERMINATED})) AS calledState,
     coalesce(
       (SELECT called.commandPosition < own.commandPosition FROM instanceTerminations called, instanceTerminations own
@@ -69,6 +74,20 @@ const TOKENS = `
   SELECT n.key AS owner, e.elementId, t.value AS count
   FROM terminatingElements n CROSS JOIN json_each(n.tokens) t CROSS JOIN elements e ON e.id = CAST(t.key AS INTEGER)
   WHERE n.instance = ?1 AND n.key IN ${LISTED}`;
+
+const TIMERS = `
+  SELECT n.key AS owner, t.key AS elementId, t.value ->> 0 AS dueDate, t.value ->> 1 AS repetitions
+  FROM terminatingElements n CROSS JOIN json_each(n.timers) t WHERE n.instance = ?1 AND n.key IN ${LISTED}`;
+
+/** The stored description is all that tells a rescheduled timer from a fired one in the audit log of earlier releases. */
+const RESCHEDULINGS = `
+  SELECT elementInstance AS owner FROM auditLog
+  WHERE instance = ?1 AND +elementInstance IN ${LISTED} AND +result = ${AuditResult.SUCCESS}
+    AND +operationType = ${AUDITED_OPERATIONS.indexOf('MODIFY')} AND description LIKE 'Timer % rescheduled'`;
+
+const JOB_PRIORITIES = `
+  SELECT elementInstance AS owner, ${priorityOfJob('jobs.key')} AS priority FROM jobs INDEXED BY jobsByInstance
+  WHERE instance = ?1 AND elementInstance IN ${LISTED} AND kind = ${JOB_KINDS.indexOf('BPMN_ELEMENT')} ORDER BY key`;
 
 const VARIABLES = `
   SELECT w.owner, n.name, w.value FROM (
@@ -110,7 +129,7 @@ const INCIDENTS = `
 const IS_COMPLETED_TASK = `state = ${USER_TASK_STATES.indexOf('COMPLETED')}`;
 
 const USER_TASKS = `
-  SELECT elementInstance AS owner, ${IS_COMPLETED_TASK} AS isCompleted, coalesce(assignee, '') AS assignee FROM userTasks
+  SELECT elementInstance AS owner, ${IS_COMPLETED_TASK} AS isCompleted, assignee, candidateGroups, candidateUsers, priority, dueDate, followUpMs FROM userTasks
   WHERE instance = ?1 AND +elementInstance IN ${LISTED} ORDER BY key`;
 
 const SUBSCRIPTIONS = `
@@ -146,19 +165,20 @@ interface ElementRow extends Pick<CanceledElement, 'key' | 'scopeKey' | 'element
   readonly type: number;
   readonly calledState: number | null;
   readonly wasTerminating: number;
+  readonly isRestored: number;
 }
 
 type Stored<Row, Flag extends keyof Row> = Omit<Row, Flag> & Readonly<Record<Flag, number>>;
 
 export function cancellationOf(database: Database, instance: number): Cancellation | undefined {
-  const row = database.prepare<Stored<Cancellation, 'isNoted'>>(CANCELLATION).get(instance);
-  return row && { position: row.position, isNoted: row.isNoted === 1 };
+  const row = database.prepare<Stored<Cancellation, 'isNoted' | 'hasTimers'>>(CANCELLATION).get(instance);
+  return row && { position: row.position, isNoted: row.isNoted === 1, hasTimers: row.hasTimers === 1 };
 }
 
 export function canceledElementsOf(
   database: Database,
   { key: instance, since }: ProcessInstanceRow,
-  { position, isNoted }: Cancellation,
+  { position, isNoted, hasTimers }: Cancellation,
 ): readonly CanceledElement[] {
   const rows = database.prepare<ElementRow>(ELEMENTS).all(instance, since, position);
   const keys = rows.map(({ key }) => key);
@@ -168,7 +188,10 @@ export function canceledElementsOf(
   const tokens = read<{ elementId: string; count: number }>(TOKENS);
   const jobs = read<Record<'kind' | 'listenerEventType' | 'completed' | 'open' | 'activated', number>>(JOBS);
   const incidents = read<{ errorType: number; job: number | null }>(INCIDENTS, position);
-  const tasks = read<{ isCompleted: number; assignee: string }>(USER_TASKS);
+  const tasks = read<UserTaskRow & { isCompleted: number }>(USER_TASKS);
+  const timers = read<RestoredElement['timers'][number]>(TIMERS);
+  const reschedulings = read(RESCHEDULINGS);
+  const priorities = read<{ priority: number }>(JOB_PRIORITIES);
   const subscriptions = read<Stored<CanceledElement['subscriptions'][number], 'hasReceived'>>(SUBSCRIPTIONS);
   const completions = read<CanceledElement['completions'][number]>(COMPLETIONS);
   const hasTerminatingTask = database.prepare(HAS_TERMINATING_TASK).get(instance, position) !== undefined;
@@ -184,7 +207,17 @@ export function canceledElementsOf(
     return {
       ...row,
       type,
+      isRestored: row.isRestored === 1,
       variables: variables.get(key) ?? [],
+      timers: hasTimers
+        ? (timers.get(key) ?? []).map(({ elementId, dueDate, repetitions }) => ({
+            elementId,
+            dueDate,
+            repetitions,
+          }))
+        : null,
+      wasRescheduled: reschedulings.has(key),
+      jobPriority: priorities.get(key)?.at(-1)?.priority ?? 0,
       sequenceFlowIds: isNoted ? waiting : null,
       wasTerminating: wasTerminating || (isNoted ? false : null),
       jobs: (jobs.get(key) ?? []).map(({ kind, listenerEventType, completed, open, activated }) => ({
@@ -197,7 +230,13 @@ export function canceledElementsOf(
       incident: incident
         ? { errorType: ERROR_TYPES[incident.errorType] ?? 'UNKNOWN', isOfJob: incident.job !== null }
         : null,
-      userTask: task ? { isCompleted: task.isCompleted === 1, assignee: task.assignee } : null,
+      userTask: task
+        ? {
+            isCompleted: task.isCompleted === 1,
+            assignee: task.assignee ?? '',
+            attributes: attributesOf(task),
+          }
+        : null,
       called: calledState === null ? null : calledState === COMPLETED ? 'COMPLETED' : 'TERMINATED',
       subscriptions: (subscriptions.get(key) ?? []).map((each) => ({
         ...each,
@@ -206,6 +245,17 @@ export function canceledElementsOf(
       completions: completions.get(key) ?? [],
     };
   });
+}
+
+function attributesOf(task: UserTaskRow): UserTaskAttributes {
+  return {
+    assignee: task.assignee ?? '',
+    candidateGroupsList: JSON.parse(task.candidateGroups ?? '[]') as readonly string[],
+    candidateUsersList: JSON.parse(task.candidateUsers ?? '[]') as readonly string[],
+    dueDate: task.dueDate ?? '',
+    followUpDate: task.followUpMs === null ? '' : new Date(task.followUpMs).toISOString(),
+    priority: task.priority,
+  };
 }
 
 /** Returns the variables of each scope as they were right after the record at the position. */

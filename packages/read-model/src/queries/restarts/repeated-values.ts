@@ -3,7 +3,7 @@
  * variable (ADR 149). The new instance lacks the original's earlier values, so those that still occur in its variables are copied
  * to it. This is done for all variables, because the masking settings can change later.
  */
-import { append, groupBy } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { type WrittenValue, writtenValuesOf } from '../../entities/variables/written-values.js';
 import { isStructure, scalarsIn, STRUCTURE_TOKEN } from '../../masking/json-tokens.js';
 import { prefixOf, TextFinder } from '../../masking/text-finder.js';
@@ -23,7 +23,7 @@ export function repeatedValuesOf(
   copies: readonly Copy[],
   texts: readonly string[],
 ): string {
-  const copied = groupBy(copies, ({ value }) => value);
+  const copied = Map.groupBy(copies, ({ value }) => value);
   // The values of terminated called instances are included, because a BPMN error may have passed them to the instance that is
   // being restarted.
   const written = database

@@ -16,10 +16,10 @@ import { MAX_RESTARTED_ELEMENTS } from '../../limits.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { readGaps } from '../../storage/history-gaps.js';
 import type { Database } from '../../storage/sqlite.js';
-import { ACTIVE, type UnknownOutcome } from '../../storage/states.js';
+import type { UnknownOutcome } from '../../storage/states.js';
 import { internalQuery } from '../erasure/internal-query.js';
 import { askOwnerOfInstance, type QueryDefinition } from '../query-definition.js';
-import { keyOf, keyTextOf } from '../result-rows.js';
+import { keyOf } from '../result-rows.js';
 import {
   canceledElementsOf,
   cancellationOf,
@@ -80,17 +80,10 @@ const END_OF_EVENT_VARIABLES = `
     WHERE instance = ? AND scope = ? GROUP BY v.key)
   WHERE changedMs = ?`;
 
-/**
- * Selects a running instance that was started by a message with the same correlation key as the instance to restart. Two such
- * instances never run at the same time, so only instances that started after the original ended are searched.
- */
+/** Selects the correlation key whose lock the instance got from its start message, or from the instance that it has replaced. */
 const MESSAGE_LOCK = `
-  SELECT (
-    SELECT i.key FROM processInstances i INDEXED BY runningInstancesByProcess
-    CROSS JOIN correlations other INDEXED BY correlationsByInstance ON other.instance = i.key
-    WHERE i.process = ?2 AND i.state = ${ACTIVE} AND i.startedMs >= ?3
-      AND other.elementInstance IS NULL AND other.correlationKey = c.correlationKey) AS holder
-  FROM correlations c WHERE instance = ?1 AND elementInstance IS NULL AND correlationKey <> ''`;
+  SELECT correlationKey FROM correlations WHERE instance = ?1 AND elementInstance IS NULL AND correlationKey <> ''
+  UNION ALL SELECT lockedKey FROM instanceRestarts WHERE instance = ?1 AND lockedKey IS NOT NULL`;
 
 const FLOWS = `
   SELECT elementId, taken, since FROM takenFlows f CROSS JOIN elements e ON e.id = f.element
@@ -116,7 +109,7 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
   const lastPositionOf = (operation: AuditedOperation) =>
     changes[done.lastIndexOf(operation)]?.position ?? null;
   const isMigrated = done.includes('MIGRATE') || runs.some(({ isOfVersion }) => !isOfVersion);
-  const lock = database.prepare<{ holder: number | null }>(MESSAGE_LOCK).get(key, row.process, row.endedMs);
+  const lock = database.prepare<{ correlationKey: string }>(MESSAGE_LOCK).get(key);
   const firstVariables = variablesAt(database, key, [key], row.since).get(key) ?? [];
   const firstElement = firstElementOf(database, key);
   const [businessId, tags] = [row.businessId ?? '', JSON.parse(row.tags ?? '[]') as readonly string[]];
@@ -145,7 +138,7 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
         : null,
     firstVariables,
     firstElement,
-    messageLock: lock === undefined ? null : { holderKey: keyTextOf(lock.holder) },
+    messageLock: lock === undefined ? null : { correlationKey: lock.correlationKey },
     position: cancellation?.position ?? 0,
     elements,
     runs,
@@ -166,7 +159,11 @@ function readSource(database: Database, row: SourceRow, from: RestartPoint): Res
         businessId,
         ...tags,
         ...elements.flatMap(({ variables }) => variables.flatMap(([, value]) => value ?? [])),
-        ...elements.flatMap(({ userTask }) => userTask?.assignee ?? []),
+        ...elements.flatMap(({ userTask }) =>
+          Object.values(userTask?.attributes ?? {})
+            .flat()
+            .filter((each) => typeof each === 'string'),
+        ),
         ...elements.flatMap(({ subscriptions }) =>
           subscriptions.flatMap((each) => [each.messageName, each.correlationKey]),
         ),

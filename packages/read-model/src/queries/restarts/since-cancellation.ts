@@ -7,6 +7,7 @@ import { receiversIn } from '../../entities/messages/projection.js';
 import type { MessageRow } from '../../entities/messages/row.js';
 import { MAX_MESSAGES_OF_ADDRESS } from '../../limits.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
+import { TERMINATED } from '../../storage/states.js';
 import { internalQuery } from '../erasure/internal-query.js';
 import { MESSAGES_OF_ADDRESS } from '../instance-events/missed-messages.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
@@ -17,6 +18,9 @@ export interface SinceCancellationQuery {
   readonly tenantId: string;
   readonly businessId: string;
   readonly awaitedMessages: readonly AwaitedMessage[];
+  /** A gateway of 1.7 does not send this field and the next. */
+  readonly startedMs?: number;
+  readonly linkedKeys?: readonly string[];
   readonly stoppedMs: number;
   readonly nowMs: number;
 }
@@ -24,15 +28,17 @@ export interface SinceCancellationQuery {
 const PROCESS = '(SELECT id FROM processes WHERE processId = ?1 AND tenantId = ?2)';
 
 /**
- * Finds an instance that has reused the business id of the instance that is to be restarted. It selects the first root instance
- * with that id that started after the original had stopped. If both are on one partition, their log positions are compared too,
- * because times are only exact to the millisecond.
+ * Finds another root instance that stands for the same case as the instance that is to be restarted, because it has the same
+ * business id. It counts if it started later, or if it started earlier, ran beside that instance and was not canceled. So of
+ * several canceled instances of one case, only the newest finds none. On one partition, log positions decide, because times are
+ * only exact to the millisecond.
  */
 const SAME_BUSINESS_ID = `
+  WITH source AS (SELECT since FROM processInstances WHERE key = ?5)
   SELECT key FROM processInstances i INDEXED BY instancesByBusinessId
-  WHERE businessId = ?3 AND +process = ${PROCESS} AND +parent IS NULL AND +startedMs >= ?4 AND key <> ?5
-    AND (key / ${KEYS_PER_PARTITION} <> ?5 / ${KEYS_PER_PARTITION}
-      OR since > coalesce((SELECT commandPosition FROM instanceTerminations WHERE instance = ?5), (SELECT until FROM processInstances WHERE key = ?5)))
+  WHERE businessId = ?3 AND +process = ${PROCESS} AND +parent IS NULL AND key <> ?5 AND key NOT IN (SELECT value FROM json_each(?6))
+    AND ((+startedMs, +key) > (?4, ?5) OR +state <> ${TERMINATED} AND coalesce(
+      iif(key / ${KEYS_PER_PARTITION} = ?5 / ${KEYS_PER_PARTITION}, until > (SELECT since FROM source), +endedMs > ?4), true))
   ORDER BY +startedMs LIMIT 1`;
 
 const NEWEST_VERSION = `SELECT max(version) AS version FROM definitions WHERE process = ${PROCESS} AND isDeleted = 0`;
@@ -63,7 +69,14 @@ export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCan
     );
     const others = database
       .prepare<{ key: number }>(SAME_BUSINESS_ID)
-      .all(id, tenantId, businessId, stoppedMs, keyOf(processInstanceKey));
+      .all(
+        id,
+        tenantId,
+        businessId,
+        query.startedMs ?? stoppedMs,
+        keyOf(processInstanceKey),
+        JSON.stringify((query.linkedKeys ?? []).map(keyOf)),
+      );
     const newest = database.prepare<{ version: number | null }>(NEWEST_VERSION).get(id, tenantId);
     return [
       {

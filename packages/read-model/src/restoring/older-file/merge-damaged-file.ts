@@ -1,7 +1,7 @@
 /** Salvages the readable rows of a damaged file into the file that has replaced it. */
 import type { HistoryDeletionValue } from '@grevy/protocol';
 import { latestPurgeId } from '../../projection/purge.js';
-import { endSalvage, removeClosedDatabase } from '../../storage/damage.js';
+import { endSalvage, removeDatabase } from '../../storage/damage.js';
 import { readGaps } from '../../storage/history-gaps.js';
 import { withDatabase } from '../../storage/open-database.js';
 import { publishProgress } from '../gaps.js';
@@ -37,14 +37,14 @@ export async function mergeDamagedFile(
       purgeId: latestPurgeId(database),
     }));
     if (!hasGap) return undefined;
-    await removeClosedDatabase(salvaged);
+    removeDatabase(salvaged);
     const { damagedTables, positions } = await salvage(damagedFile, salvaged, purgeId);
     const deletions = await options.catchUp(positions);
     const result = mergeOlderFile(file, salvaged, { ...options, deletions });
     for (const partitionId of options.partitionIds) await publishProgress(file, partitionId);
     return { ...result, damagedTables };
   } finally {
-    await removeClosedDatabase(salvaged);
+    removeDatabase(salvaged);
     endSalvage(file);
   }
 }

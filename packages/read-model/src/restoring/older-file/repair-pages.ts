@@ -3,6 +3,7 @@
  * the tables, and interior pages. The format is that of https://www.sqlite.org/fileformat.html.
  */
 import { closeSync, fstatSync, openSync, readSync, writeSync } from 'node:fs';
+import { append } from '@grevy/protocol/grouping';
 
 const HEADER_BYTES = 100;
 const PAGE_SIZE_OFFSET = 16;
@@ -114,9 +115,7 @@ function childrenByParent({ read, count, bytesEach }: Pages): Map<number, number
       if (type !== CHILD_PAGE) continue;
       const parent = bytes.readUInt32BE(index * POINTER_BYTES + 1);
       if (parent < 1 || parent > count) continue;
-      const siblings = children.get(parent) ?? [];
-      siblings.push(map + 1 + index);
-      children.set(parent, siblings);
+      append(children, parent, map + 1 + index);
     }
   }
   return children;

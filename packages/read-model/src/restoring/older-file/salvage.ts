@@ -2,7 +2,7 @@
 import { copyFileSync, existsSync, readFileSync } from 'node:fs';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { copyInto } from '../../storage/copy.js';
-import { removeClosedDatabase } from '../../storage/damage.js';
+import { removeDatabase } from '../../storage/damage.js';
 import { replaceGaps } from '../../storage/history-gaps.js';
 import { openDatabase, versionOf, withDatabase } from '../../storage/open-database.js';
 import { SCHEMA_STEPS } from '../../storage/schema.js';
@@ -48,13 +48,13 @@ export async function salvage(damagedFile: string, target: string, purgeId: numb
       return { damagedTables, positions };
     });
   } finally {
-    await removeClosedDatabase(copy);
+    removeDatabase(copy);
   }
 }
 
 async function openCopy(damagedFile: string, copy: string): Promise<Database> {
   const open = async (newFiles: readonly Buffer[]): Promise<Database> => {
-    await removeClosedDatabase(copy);
+    removeDatabase(copy);
     for (const part of ['', '-wal']) {
       if (existsSync(damagedFile + part)) copyFileSync(damagedFile + part, copy + part);
     }
@@ -71,21 +71,21 @@ async function openCopy(damagedFile: string, copy: string): Promise<Database> {
   try {
     return await open([]);
   } catch {
-    return open(await newFilesAt(copy));
+    return open(newFilesAt(copy));
   }
 }
 
 /** Creates an empty read model database, and returns its bytes in two page layouts: as created, and after compaction. */
-async function newFilesAt(file: string): Promise<readonly Buffer[]> {
+function newFilesAt(file: string): readonly Buffer[] {
   const copy = `${file}.copy`;
   const files = [file, copy];
-  await Promise.all(files.map(removeClosedDatabase));
+  for (const each of files) removeDatabase(each);
   withDatabase(file, (database) => {
     database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     copyInto(database, copy);
   });
   const contents = files.map((each) => readFileSync(each));
-  await Promise.all(files.map(removeClosedDatabase));
+  for (const each of files) removeDatabase(each);
   return contents;
 }
 

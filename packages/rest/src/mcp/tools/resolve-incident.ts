@@ -6,23 +6,16 @@ import type { CorrectionPreview, Incident } from '@grevy/api';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { jsonString, type JsonText } from '@grevy/protocol';
 import type { Call } from '../../call.js';
-import { allOf, is } from '../../inbox/views.js';
 import { conflict, problemOf } from '../../problem.js';
 import { found } from '../../search.js';
 import { callOperation, operationAt } from '../call-operation.js';
 import { scalarOf, type ToolArguments } from '../tool-arguments.js';
 import type { RunTool } from '../tool.js';
+import { allOf, is } from '../../conditions.js';
 
 const CORRECT = operationAt('POST', '/grevy/incidents/{incidentKey}/correction');
 const UPDATE_JOB = operationAt('PATCH', '/jobs/{jobKey}');
 const ONE_RETRY = '{"retries":1}' as JsonText;
-
-/**
- * Matches the engine's rejection when an incident cannot be resolved because its job has no retries, and captures the job's key.
- * The read model could not replace this check, because it may lag. It might show no retries for a job that has just been given
- * some, and the tool would then overwrite them.
- */
-const JOB_WITHOUT_RETRIES = /job with key '(\d+)' has no retries left/;
 
 export const CORRECTION_ARGUMENTS = {
   edits: {
@@ -35,7 +28,10 @@ export const CORRECTION_ARGUMENTS = {
   variables: { type: 'object' },
   scopeId: { type: 'string' },
   refresh: { type: 'array', items: { type: 'string' } },
-  refreshCopies: { type: 'boolean' },
+  refreshCopies: {
+    type: 'boolean',
+    description: 'False keeps the old values in running steps and called processes.',
+  },
   force: { type: 'boolean' },
 };
 
@@ -43,9 +39,7 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
   const given = new Map([...all].filter(([name]) => !Object.hasOwn(CORRECTION_ARGUMENTS, name)));
   const report = given.size < all.size ? await correct(all, call) : undefined;
   await resolveWithRetry(resolution, given, call);
-  const successors = await successorsOf(scalarOf(given.get('incidentKey') ?? jsonString('')), call).catch(
-    () => undefined,
-  );
+  const successors = await successorsOf(incidentKeyIn(given), call).catch(() => undefined);
   if (successors === undefined)
     return { ...report, note: 'The step was retried, but its outcome could not be read.' };
   const [next] = successors;
@@ -55,15 +49,7 @@ export const resolveIncident: RunTool = async (resolution, all, call) => {
   );
 };
 
-/**
- * Corrects the variables of an incident. It requests a report of the changes only if the tool argument `edits` is given. A call
- * without `edits` must also work during an upgrade to 1.6, when the cluster cannot provide reports yet.
- */
-async function correct(given: ToolArguments, call: Call): Promise<object | undefined> {
-  if (!given.has('edits')) {
-    await callOperation(CORRECT, given, call);
-    return undefined;
-  }
+async function correct(given: ToolArguments, call: Call): Promise<object> {
   const reported = new Map(given).set('reportResult', 'true' as JsonText);
   const { changes, kept, hasMoreKept } = (await callOperation(CORRECT, reported, call)) as CorrectionPreview;
   return { changes, kept, hasMoreKept };
@@ -74,9 +60,7 @@ async function correct(given: ToolArguments, call: Call): Promise<object | undef
  * such incident, or undefined if the caller may not read the resolved incident.
  */
 async function successorsOf(incidentKey: string, call: Call): Promise<readonly Incident[] | undefined> {
-  const resolved = await (
-    await call.currentReadModel(incidentKey)
-  ).find('incidents', incidentKey, call.access);
+  const resolved = await findIncident(incidentKey, call);
   if (resolved === undefined) return undefined;
   if (isOutOfRetries(resolved.errorType)) return [];
   const filter = allOf(is('elementInstanceKey', resolved.elementInstanceKey), is('state', 'ACTIVE'));
@@ -84,14 +68,27 @@ async function successorsOf(incidentKey: string, call: Call): Promise<readonly I
     .items;
 }
 
+function incidentKeyIn(given: ToolArguments): string {
+  return scalarOf(given.get('incidentKey') ?? jsonString(''));
+}
+
+async function findIncident(incidentKey: string, call: Call): Promise<Incident | undefined> {
+  return (await call.currentReadModel(incidentKey)).find('incidents', incidentKey, call.access);
+}
+
+/**
+ * Gives the job a retry only after the engine has asked for one, so that retries which somebody has just set are not overwritten.
+ * As in Zeebe, the engine responds with "not found" if an open incident's job has no retries.
+ */
 const resolveWithRetry: RunTool = async (resolution, given, call) => {
   try {
     return await callOperation(resolution, given, call);
   } catch (error) {
-    const jobKey = JOB_WITHOUT_RETRIES.exec(problemOf(error).message)?.[1];
-    if (jobKey === undefined) throw error;
+    if (problemOf(error).status !== 404) throw error;
+    const incident = await findIncident(incidentKeyIn(given), call.withAllPermissions());
+    if (incident?.state !== 'ACTIVE' || incident.jobKey === null) throw error;
     const update = new Map([
-      ['jobKey', jsonString(jobKey)],
+      ['jobKey', jsonString(incident.jobKey)],
       ['changeset', ONE_RETRY],
     ]);
     await callOperation(UPDATE_JOB, update, call);

@@ -3,7 +3,8 @@
  * the HTTP request around it.
  */
 import { batchedQuery, batchedResponse, listOf, object, type Read } from '@grevy/api';
-import type { Runtime, Timer } from '@grevy/protocol';
+import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import { type RestResponse, ok } from '../../response.js';
 import type { Call } from '../../call.js';
 import { bodyOfText, jsonBody } from '../../http/request-body.js';
@@ -62,13 +63,11 @@ async function promptResponses(
   runtime: Runtime,
 ): Promise<readonly object[]> {
   await Promise.race(answers);
-  let timer: Timer | undefined;
-  const late = new Promise<object>((resolve) => {
-    timer = runtime.after(MAX_WAIT_FOR_RESPONSES_MS, () => resolve(ASK_ALONE));
-  });
-  const soon = await Promise.all(answers.map((response) => Promise.race([response, late])));
-  timer?.cancel();
-  return soon;
+  return Promise.all(
+    answers.map(
+      async (answer) => (await withTimeout(answer, runtime, MAX_WAIT_FOR_RESPONSES_MS)) ?? ASK_ALONE,
+    ),
+  );
 }
 
 async function responseTo(

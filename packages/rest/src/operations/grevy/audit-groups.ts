@@ -7,7 +7,7 @@ import { keyToText } from '@grevy/protocol';
 import { canReach, type Queries } from '@grevy/read-model';
 import { MAX_INSTANCE_KEYS_OF_GROUP } from '../../limits.js';
 import { operation } from '../../operation.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY } from '../../permissions.js';
 import { badRequest } from '../../problem.js';
 import { ok } from '../../response.js';
 
@@ -16,13 +16,10 @@ const SOURCES = ['commands', 'failures', 'administration'] as const;
 
 export const AUDIT_GROUP_OPERATIONS = [
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/audit-groups',
     summary:
       'What people have changed or tried to change, with equal changes counted as one group; the newest first',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: {
       actorId: optional(text),
       processDefinitionId: optional(text),

@@ -1,11 +1,12 @@
 /** Endpoints that count the items that a batch operation would have. A dialog shows the count before it starts the operation. */
-import { int64, object, processInstanceBatchOperationRequest } from '@grevy/api';
-import { countItems, ITEM_PERMISSIONS } from '@grevy/read-model';
+import { batchCount, batchCountRequest } from '@grevy/api';
+import { countItems, ITEM_PERMISSIONS, selectItems } from '@grevy/read-model';
 import { perResource } from '@grevy/protocol';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { checkSelection } from '../../permissions.js';
 import { ok } from '../../response.js';
+import { snapshotOf } from '../../selection-snapshot.js';
 
 const COUNTS = [
   [
@@ -21,6 +22,7 @@ const COUNTS = [
   ['suspension', 'SUSPEND_PROCESS_INSTANCE', 'How many instances a suspension with this filter would select'],
   ['resumption', 'RESUME_PROCESS_INSTANCE', 'How many instances a resumption with this filter would select'],
   ['modification', 'MODIFY_PROCESS_INSTANCE', 'How many instances a modification with this filter would try'],
+  ['migration', 'MIGRATE_PROCESS_INSTANCE', 'How many instances a migration with this filter would try'],
   ['deletion', 'DELETE_PROCESS_INSTANCE', 'How many instances a deletion with this filter would remove'],
 ] as const;
 
@@ -33,11 +35,14 @@ export const BATCH_COUNT_OPERATIONS = COUNTS.map(([name, type, summary]) =>
     permission: perResource(ITEM_PERMISSIONS[type]),
     // A viewer may call this, because nothing is changed. The permission above only determines which instances are counted.
     leastRole: 'viewer',
-    body: jsonBody(processInstanceBatchOperationRequest),
-    response: ok(object({ count: int64 })),
-    handle: async ({ body: { filter } }, call) => {
+    body: jsonBody(batchCountRequest),
+    response: ok(batchCount),
+    handle: async ({ body: { filter, includeSnapshot } }, call) => {
       checkSelection(type, filter, call);
-      return { count: await countItems(await call.readModel(), type, filter, call.access) };
+      const readModel = await call.readModel();
+      return includeSnapshot
+        ? snapshotOf(selectItems(readModel, type, filter, call.access))
+        : { count: await countItems(readModel, type, filter, call.access), snapshot: undefined };
     },
   }),
 );

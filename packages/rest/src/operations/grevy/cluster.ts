@@ -11,7 +11,6 @@ export const CLUSTER_STATUS_OPERATIONS = [
     method: 'GET',
     path: '/grevy/cluster',
     summary: 'Brokers, and partitions with their leaders, the lag of their replicas, and their exporters',
-    writes: false,
     permission: 'SYSTEM.READ',
     response: ok(clusterStatus),
     handle: async (_request, { services }) => {
@@ -23,7 +22,6 @@ export const CLUSTER_STATUS_OPERATIONS = [
     method: 'GET',
     path: '/grevy/backups',
     summary: 'The backups in the store, the newest first',
-    writes: false,
     permission: 'SYSTEM.READ',
     response: ok(backupList),
     handle: async (_request, { services }) => {

@@ -28,7 +28,6 @@ export const CONNECTOR_OPERATIONS = [
     method: 'GET',
     path: '/grevy/connectors',
     summary: 'The processes that run connectors, and each inbound connector with its state and last events',
-    writes: false,
     permission: READS_DEFINITIONS,
     response: ok(connectorOverview),
     handle: async (_request, { services, access }) =>

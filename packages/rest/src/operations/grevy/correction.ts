@@ -3,7 +3,9 @@
  * dry run (spec 13 §9.7).
  */
 import {
-  type CorrectedVariable,
+  caseChecksRequest,
+  caseChecksResult,
+  type CorrectionPreview,
   correctionRequest,
   correctionResult,
   type Read,
@@ -11,15 +13,14 @@ import {
   variableEditsResult,
   type VariableEditsResult,
 } from '@grevy/api';
-import { givenKey, UpgradeNotFinishedError } from '@grevy/gateway';
-import { correctVariables, correctWithReport } from '@grevy/gateway/commands/correct-variables';
+import { givenKey } from '@grevy/gateway';
+import { correctVariables } from '@grevy/gateway/commands/correct-variables';
 import { CorrectionError, editVariables, type GivenEdit } from '@grevy/gateway/commands/edit-variables';
 import { EMPTY_DOCUMENT, rejectionMessage } from '@grevy/protocol';
 import { formatCorrectionReason, type OptionSyntax } from '@grevy/protocol/correction-words';
 import type { Call } from '../../call.js';
 import { editsForEngine } from '../../corrections/expected-values.js';
-import { shownChange, shownReport } from '../../corrections/shown-report.js';
-import { seesAllValues } from '../../corrections/shown-variables.js';
+import { shownReport } from '../../corrections/shown-report.js';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { Problem, problemOf } from '../../problem.js';
@@ -29,6 +30,9 @@ const JSON_SYNTAX: OptionSyntax = {
   refresh: (names) => `"refresh": ${JSON.stringify(names)}`,
   scope: (elementId) => `"scopeId": ${JSON.stringify(elementId)}`,
   force: '"force": true',
+  noRefresh: '"refreshCopies": false',
+  set: (path) => `"edits": [{"path": ${JSON.stringify(path)}, "value": VALUE}]`,
+  skipJob: '"ignoreLease": true',
 };
 
 /** A dry run changes nothing, but evaluates expressions with unmasked variables. So it needs the permission of the change. */
@@ -41,7 +45,7 @@ export const CORRECTION_OPERATIONS = [
     ...CORRECTION,
     path: '/grevy/incidents/{incidentKey}/correction',
     summary:
-      'Edit variables, and refresh the copies that the steps with the incidents read; the status is 204 without a report',
+      'Edit variables, and refresh their copies for the steps with the incidents; the status is 204 without a report',
     handle: ({ path, body }, call) => correct(path.incidentKey, body, false, call).catch(throwWithReason),
   }),
   operation({
@@ -50,6 +54,26 @@ export const CORRECTION_OPERATIONS = [
     summary:
       'Show the inputs of the failed steps before and after a correction, and the fields that they read',
     handle: ({ path, body }, call) => correct(path.incidentKey, body, true, call).catch(throwWithReason),
+  }),
+  operation({
+    ...CHANGE,
+    path: '/grevy/incidents/correction/dry-run',
+    summary:
+      'Say for many cases at once which copies would keep an old value if their failed steps were retried',
+    body: jsonBody(caseChecksRequest),
+    response: ok(caseChecksResult),
+    handle: async ({ body }, call) => {
+      const items = body.cases.map(async ({ incidentKey, otherIncidentKeys }) => {
+        const { changes, kept, hasMoreKept } = (await correct(
+          incidentKey,
+          { otherIncidentKeys },
+          true,
+          call,
+        )) as CorrectionPreview;
+        return { changes, kept, hasMoreKept };
+      });
+      return { items: await Promise.all(items).catch(throwWithReason) };
+    },
   }),
   operation({
     ...EDITS,
@@ -67,7 +91,7 @@ export const CORRECTION_OPERATIONS = [
 
 async function correct(
   incidentKey: string,
-  body: Read<typeof correctionRequest>,
+  body: Partial<Read<typeof correctionRequest>>,
   isDryRun: boolean,
   call: Call,
 ): Promise<RestResponse> {
@@ -81,33 +105,17 @@ async function correct(
     localVariables: localVariables.map((local) => ({ ...local, scopeKey: givenKey(local.scopeKey) })),
     operationReference: body.operationReference,
   };
-  const { force = false, refreshCopies: refreshesCopies = false, reportChanges = false } = body;
+  const { force = false, refreshCopies: refreshesCopies = true, reportChanges = false } = body;
   const showsAll = isDryRun || body.reportResult === true;
-  const correctPlainly = async (): Promise<RestResponse> => {
-    const reported = await call.send(correctVariables, request);
-    if (!reportChanges || reported === undefined) return undefined;
-    const changes: CorrectedVariable[] = [];
-    for (const change of reported) changes.push(await shownChange(change, call));
-    return { changes };
-  };
-  const isPlain = !(showsAll || force || refreshesCopies || requested.length > 0);
-  // The list of changes from `correctPlainly` omits a variable that was set to its current value. A caller could use that
-  // omission to confirm a guess of a masked value. So only callers who see all values unmasked get this list.
-  if (isPlain && (!reportChanges || seesAllValues(call))) return correctPlainly();
 
   // A dry run without changes only lists the editable fields. It is sent with `isForced`, so that a local variable that differs
   // from the variable it was copied from is reported and does not cause a rejection.
   const isEmpty =
     variables === EMPTY_DOCUMENT && localVariables.length + refresh.length + requested.length === 0;
-  const isForced = force || (isDryRun && isEmpty);
-  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
-    call.send(correctWithReport, { ...request, edits, isForced, refreshesCopies, isDryRun: isOnlyTried });
-  const edits = await editsForEngine(requested, 'CORRECT', call, (tried) => send(tried, true));
-  const report = await send(edits, isDryRun).catch((error: unknown) => {
-    if (isPlain && error instanceof UpgradeNotFinishedError) return undefined;
-    throw error;
-  });
-  if (report === undefined) return correctPlainly();
+  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean, isForced: boolean) =>
+    call.send(correctVariables, { ...request, edits, isForced, refreshesCopies, isDryRun: isOnlyTried });
+  const edits = await editsForEngine(requested, 'CORRECT', call, (tried) => send(tried, true, true));
+  const report = await send(edits, isDryRun, force || (isDryRun && isEmpty));
   if (!showsAll && !reportChanges) return undefined;
   const { skipped: _, ...result } = await shownReport(report, body, isDryRun, call);
   return showsAll ? result : { changes: result.changes };
@@ -119,21 +127,21 @@ async function edit(
   isDryRun: boolean,
   call: Call,
 ): Promise<VariableEditsResult> {
-  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean) =>
+  const send = (edits: readonly GivenEdit[], isOnlyTried: boolean, isForced: boolean) =>
     call.send(editVariables, {
       elementInstanceKey: givenKey(elementInstanceKey),
       variables: body.variables ?? EMPTY_DOCUMENT,
       edits,
       local: body.local === true,
       ifMissing: body.ifMissing === true,
-      refreshesCopies: body.refreshCopies === true,
+      refreshesCopies: body.refreshCopies !== false,
       isDryRun: isOnlyTried,
-      isForced: body.force === true,
+      isForced,
       operationReference: body.operationReference,
     });
-  const edits = await editsForEngine(body.edits ?? [], 'UPDATE', call, (tried) => send(tried, true));
+  const edits = await editsForEngine(body.edits ?? [], 'UPDATE', call, (tried) => send(tried, true, true));
   const { changes, kept, hasMoreKept, skipped } = await shownReport(
-    await send(edits, isDryRun),
+    await send(edits, isDryRun, body.force === true),
     body,
     isDryRun,
     call,

@@ -3,26 +3,20 @@ import { busyInstance, elementDurations, finishedInstances, listOf, object, take
 import { ok } from '../../response.js';
 import { operation } from '../../operation.js';
 import { queryItems } from './query-items.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY } from '../../permissions.js';
 
 export const DEFINITION_OPERATIONS = [
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/busiest-instances',
     summary: 'The running root instances that have activated most elements in the last five minutes',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(busyInstance) })),
     handle: (_request, call) => queryItems('busiest-instances', { nowMs: call.services.runtime.now() }, call),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/finished-instances',
     summary: 'How many instances of each process have ended in the last 24 hours, and in each of them',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(
       object({
         items: listOf(finishedInstances),
@@ -34,22 +28,16 @@ export const DEFINITION_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/element-durations',
     summary: 'How often each element has ended, and how long it took: median and 95th percentile in ms',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(elementDurations) })),
     handle: ({ path }, call) => queryItems('element-durations', path, call),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/sequence-flows',
     summary: 'How often each sequence flow was taken',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(takenFlow) })),
     handle: ({ path }, call) => queryItems('sequence-flows', { of: path }, call),
   }),

@@ -10,7 +10,7 @@ import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { conflict, forbidden } from '../../problem.js';
 import { ok } from '../../response.js';
-import { only } from '../process-instance-batches.js';
+import { is } from '../../conditions.js';
 
 const permission = permissionToCreate('DELETE_PROCESS_INSTANCE');
 
@@ -49,7 +49,7 @@ export const ERASURE_OPERATIONS = [
       await call.currentReadModel(processInstanceKey);
       const instance = await entity('process-instances', processInstanceKey, call.withAllPermissions());
       authorize(call.access, ITEM_PERMISSIONS.DELETE_PROCESS_INSTANCE, instance.processDefinitionId);
-      const plan = await planErasure(call, { ...body, filter: only(processInstanceKey) });
+      const plan = await planErasure(call, { ...body, filter: is('processInstanceKey', processInstanceKey) });
       const [skipped] = plan.preview.skipped;
       if (skipped !== undefined)
         throw (skipped.reason === 'FORBIDDEN' ? forbidden : conflict)(formatSkipped(skipped));

@@ -22,8 +22,9 @@ import { MAX_FOUND_CASES } from '../../limits.js';
 import { operation } from '../../operation.js';
 import { READS_INSTANCES, READS_USER_TASKS } from '../../permissions.js';
 import { forbidden, invalidArgument } from '../../problem.js';
-import { findByWords, hasKeyAmong } from '../../process-instances/list-with-cases.js';
+import { findByWords } from '../../process-instances/list-with-cases.js';
 import { StreamedResponse } from '../../response.js';
+import { isIn } from '../../conditions.js';
 
 const TABLES: Readonly<Record<ExportContent, Table>> = {
   instances: INSTANCE_TABLE,
@@ -89,7 +90,11 @@ function checkNeeds({ needs }: Table, { access }: Call): void {
 async function filterOf(request: HistoryExportRequest, call: Call): Promise<Filter> {
   const found = await findByWords(request.filter, request, call);
   if (found === undefined) return request.filter;
-  if (found.isComplete) return hasKeyAmong(found.items.map(({ key }) => key));
+  if (found.isComplete)
+    return isIn(
+      'processInstanceKey',
+      found.items.map(({ key }) => key),
+    );
   throw invalidArgument(
     `A search by words covers only the newest instances and finds at most ${MAX_FOUND_CASES}, so this export would be ` +
       'incomplete. Narrow it by process or start date, or search by a variable.',

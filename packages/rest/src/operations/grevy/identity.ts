@@ -15,7 +15,6 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
     method: 'GET',
     path: '/grevy/identity/security',
     summary: 'What the server checks, and the memberships and ready roles of the caller',
-    writes: false,
     permission: 'none',
     response: ok(securitySettings),
     handle: async (_request, call) => {
@@ -38,7 +37,6 @@ export const IDENTITY_OVERVIEW_OPERATIONS = [
     path: '/grevy/identity/access',
     summary:
       'The memberships, ready roles and authorizations of an owner, including those of its groups and roles',
-    writes: false,
     permission: 'AUTHORIZATION.READ',
     query: ownerQuery,
     response: ok(ownerAccess),

@@ -16,7 +16,6 @@ export const HISTORY_IMPORT_OPERATIONS = [
     ...ADMINISTRATORS,
     method: 'GET',
     summary: 'How long imported history is kept after its end',
-    writes: false,
     response: ok(historyRetention),
     async handle(_request, call) {
       await call.readModel();

@@ -48,7 +48,6 @@ export const IMPORT_OPERATIONS = [
     method: 'GET',
     path: IMPORT_PATHS.status,
     summary: 'The hold, the bundle and the progress of an import, for each partition',
-    writes: false,
     ...ADMINISTRATORS,
     response: ok(statusSchema),
     handle: async (_request, call) => statusOf(await call.send(importStatus, undefined)),
@@ -111,7 +110,6 @@ export const IMPORT_OPERATIONS = [
     method: 'GET',
     path: IMPORT_PATHS.hold,
     summary: 'Whether the server is on hold for an import or an export',
-    writes: false,
     permission: currentHold.permission,
     response: ok(hold),
     handle: async (_request, call) => {

@@ -47,7 +47,6 @@ export const INBOX_OPERATIONS = [
     method: 'GET',
     path: '/grevy/inbox/{userTaskKey}',
     summary: 'A user task with its case',
-    writes: false,
     permission: READS_USER_TASKS,
     response: ok(inboxItem),
     isShared: true,
@@ -60,14 +59,10 @@ export const INBOX_OPERATIONS = [
     method: 'GET',
     path: '/grevy/workload',
     summary: 'The open and overdue user tasks of each candidate group and of its assignees',
-    writes: false,
     permission: READS_USER_TASKS,
     response: ok(workload),
     isShared: true,
-    handle: async (_request, call) => {
-      const readModel = await call.readModel();
-      return workloadOf(await readModel.ask('task-workload', { now: nowOf(call) }, call.access));
-    },
+    handle: async (_request, call) => workloadOf(await call.ask('task-workload', { now: nowOf(call) })),
   }),
 ];
 

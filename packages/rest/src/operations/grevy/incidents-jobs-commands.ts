@@ -24,18 +24,15 @@ import { ok } from '../../response.js';
 import { operation } from '../../operation.js';
 import { badRequest } from '../../problem.js';
 import { queryItems } from './query-items.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY, READS_INSTANCES } from '../../permissions.js';
 
 const RECENT_MS = 10 * 60_000;
 
 export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/incidents/groups',
     summary: 'Active incidents by cause, the largest group first; recent ones came up in the last 10 minutes',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { processDefinitionKey: optional(key), limit: pageLimit },
     response: ok(object({ items: listOf(incidentGroup) })),
     handle: ({ query }, call) => {
@@ -44,34 +41,25 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/incidents/trend',
     summary: 'How many incidents came up, by hour; hours without any are left out',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { from: date, to: date, processDefinitionKey: optional(key) },
     response: ok(object({ items: listOf(incidentTrendEntry) })),
     handle: ({ query }, call) => queryItems('incident-trend', query, call),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/job-types',
     summary: 'Open jobs by type, with the workers that have asked for them lately',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(jobType) })),
     handle: async (_request, call) => ({ items: await jobTypesWithWorkers(call) }),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/job-activity',
     summary:
       'For each job type: recent completions and failures by minute, the next retry, and the workers on all gateways',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(jobActivity) })),
     handle: async (_request, call) => ({ items: await recentJobActivity(call) }),
   }),
@@ -79,18 +67,14 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     method: 'GET',
     path: '/grevy/job-policies',
     summary: 'The job policies, sorted by job type',
-    writes: false,
     permission: READS_INSTANCES,
     response: ok(object({ items: listOf(jobPolicy) })),
     handle: async (_request, call) => ({ items: await visibleJobPolicies(call) }),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/jobs/{jobKey}/failures',
     summary: 'The failed attempts of a job, newest first',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { limit: pageLimit },
     response: ok(
       object({
@@ -100,12 +84,9 @@ export const INCIDENT_JOB_AND_COMMAND_OPERATIONS = [
     handle: ({ path, query }, call) => queryItems('job-failures', { ...path, ...query }, call),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/commands',
     summary: 'What clients have sent to change running instances, with its outcome; the newest first',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { processInstanceKey: optional(key), before: optional(text), limit: pageLimit },
     response: ok(object({ items: listOf(commandLogEntry) })),
     handle: ({ query: { before, ...query } }, call) =>

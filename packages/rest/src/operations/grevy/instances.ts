@@ -40,7 +40,7 @@ import {
 import { summaryOf } from '@grevy/api/error-messages';
 import { INSTANCE_SORT_FIELDS } from '@grevy/api/search';
 import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
-import { perResource, recordToJsonIn, unauthorizedReadReason } from '@grevy/protocol';
+import { keyFromText, perResource, recordToJsonIn, unauthorizedReadReason } from '@grevy/protocol';
 import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
@@ -53,7 +53,7 @@ import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
 import { withOutcomes } from '../../process-instances/outcomes.js';
 import { badRequest, conflict, forbidden, invalidArgument } from '../../problem.js';
 import { queryItems } from './query-items.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY, READS_INSTANCES } from '../../permissions.js';
 import { SEARCH_DEPTH, searchDepthOf } from '../../search.js';
 
 const RECORD_LINES = 'application/x-ndjson';
@@ -72,9 +72,16 @@ export const INSTANCE_OPERATIONS = [
     writes: true,
     permission: modifyProcessInstance.permission,
     body: jsonBody(processInstanceModificationInstruction),
+    query: { maxSourceKey: optional(key) },
     response: ok(modificationResult),
-    handle: async ({ path, body }, call) => {
-      const modified = await modifyInOwnRuns(call, modificationOf(path.processInstanceKey, body));
+    handle: async ({ path, query, body }, call) => {
+      const maxSourceKey = query.maxSourceKey === undefined ? undefined : keyFromText(query.maxSourceKey);
+      if (query.maxSourceKey !== undefined && maxSourceKey === undefined)
+        throw invalidArgument('Expected maxSourceKey to be the key of an element instance');
+      const modified = await modifyInOwnRuns(call, {
+        ...modificationOf(path.processInstanceKey, body),
+        maxSourceKey,
+      });
       return {
         activatedElements: modified.activateInstructions.length,
         terminatedElements: modified.terminateInstructions.length,
@@ -170,12 +177,9 @@ export const INSTANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-instances/{processInstanceKey}/waiting-reasons',
     summary: 'Everything that an instance waits for, and what would move it; incidents first',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(object({ items: listOf(waitState), hold: holdPurpose })),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
@@ -187,13 +191,10 @@ export const INSTANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/waiting-reasons',
     summary:
       'For a list of instances: the most important thing that each waits for, and how many more there are',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { processInstanceKeys: text },
     response: ok(object({ items: listOf(firstWaitingReason) })),
     handle: ({ query }, call) => {
@@ -203,33 +204,25 @@ export const INSTANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-instances/{processInstanceKey}/steps',
     summary: 'What has happened in an instance, change by change',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(instanceSteps),
     handle: async ({ path: { processInstanceKey } }, call) => {
       await entity('process-instances', processInstanceKey, call);
-      const readModel = await call.readModel();
-      return readModel.ask('instance-steps', { processInstanceKey }, call.access);
+      return call.ask('instance-steps', { processInstanceKey });
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-instances/{processInstanceKey}/events',
     summary: 'Who has done what in an instance and in those that it has called; the latest events, in order',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { before: optional(text), limit: pageLimit, allSteps: optional(flag, false) },
     response: ok(instanceEvents),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
       await entity('process-instances', processInstanceKey, call);
-      const readModel = await call.readModel();
       const wanted = { processInstanceKey, ...query, nowMs: call.services.runtime.now() };
-      const found = await readModel.ask('instance-events', wanted, call.access);
+      const found = await call.ask('instance-events', wanted);
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       const items = found.items.map(({ sentKey: _sentKey, ...event }) => ({
         ...event,
@@ -244,7 +237,6 @@ export const INSTANCE_OPERATIONS = [
     method: 'GET',
     path: '/grevy/process-instances/{processInstanceKey}/records',
     summary: 'What `grevy replay` needs to make a test of an instance: records as lines of JSON',
-    writes: false,
     permission: perResource(
       'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
       'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
@@ -252,8 +244,7 @@ export const INSTANCE_OPERATIONS = [
     ),
     response: { status: 200, contentType: RECORD_LINES },
     handle: async ({ path: { processInstanceKey } }, call) => {
-      const readModel = await call.readModel();
-      const found = await readModel.ask('instance-records', { processInstanceKey }, call.access);
+      const found = await call.ask('instance-records', { processInstanceKey });
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       if (found.missingPermission !== undefined)
         throw forbidden(unauthorizedReadReason(found.missingPermission));
@@ -265,58 +256,41 @@ export const INSTANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-instances/{processInstanceKey}/history',
     summary: 'All element instances in a process instance in the order in which they began, page by page',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
     response: ok(historyPage),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
-      const readModel = await call.readModel();
       const whole = { scopeKey: processInstanceKey, isWhole: true };
-      return readModel.ask('instance-history', { ...whole, ...query }, call.access);
+      return call.ask('instance-history', { ...whole, ...query });
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/scopes/{scopeKey}/history',
     summary: 'The element instances directly in a process instance or an element instance, page by page',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { afterKey: optional(key), limit: pageLimit },
     response: ok(historyPage),
-    handle: async ({ path: { scopeKey }, query }, call) => {
-      const readModel = await call.readModel();
-      return readModel.ask('instance-history', { scopeKey, ...query }, call.access);
-    },
+    handle: ({ path: { scopeKey }, query }, call) => call.ask('instance-history', { scopeKey, ...query }),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-instances/{processInstanceKey}/moment',
     summary: 'An instance as it was right after the record with this position',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { position: int64 },
     response: ok(instanceAt),
     handle: async ({ path: { processInstanceKey }, query }, call) => {
-      const readModel = await call.readModel();
       const position = Number(query.position);
-      const found = await readModel.ask('instance-at', { processInstanceKey, position }, call.access);
+      const found = await call.ask('instance-at', { processInstanceKey, position });
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       return found;
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/variables/{variableKey}/changes',
     summary: 'The values that a variable has had, and who has set them; the newest first',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { limit: pageLimit },
     response: ok(
       object({
@@ -327,16 +301,12 @@ export const INSTANCE_OPERATIONS = [
       queryItems('variable-changes', { variableKey, ...query }, call),
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/entities/{entityKey}',
     summary: 'What has a key, whatever it is',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     response: ok(foundEntity),
     handle: async ({ path: { entityKey } }, call) => {
-      const readModel = await call.readModel();
-      const found = await readModel.ask('look-up', { key: entityKey }, call.access);
+      const found = await call.ask('look-up', { key: entityKey });
       if (found === undefined) throw noSuch('entities', entityKey);
       return found;
     },

@@ -2,7 +2,13 @@
  * The operations that set, pause, resume and delete a job policy (spec 38 §1). The request body identifies the policy, not the
  * URL, because that takes four values: tenant, job type, process and element.
  */
-import { jobPolicy, jobPolicyRequest, jobPolicyResult, jobPolicyScope } from '@grevy/api';
+import {
+  jobPolicy,
+  jobPolicyDeletionRequest,
+  jobPolicyRequest,
+  jobPolicyResult,
+  jobPolicyScope,
+} from '@grevy/api';
 import { changeJobPolicy, type ChangeJobPolicy } from '@grevy/gateway/commands/change-job-policy';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
@@ -13,7 +19,6 @@ export const JOB_POLICY_CHANGE_OPERATIONS = [
     method: 'PUT',
     path: '/grevy/job-policies',
     summary: 'Create or replace a job policy; without `paused`, a pause stays',
-    writes: true,
     permission: changeJobPolicy.permission,
     body: jsonBody(jobPolicyRequest),
     response: ok(jobPolicy),
@@ -36,7 +41,7 @@ function changeOfScope(
     summary,
     writes: true,
     permission: changeJobPolicy.permission,
-    body: jsonBody(jobPolicyScope),
+    body: jsonBody(intent === 'DELETE' ? jobPolicyDeletionRequest : jobPolicyScope),
     response: ok(jobPolicy),
     handle: async ({ body }, call) => jobPolicyResult(await call.send(changeJobPolicy, { ...body, intent })),
   });

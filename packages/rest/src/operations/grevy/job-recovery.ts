@@ -2,6 +2,7 @@
 import { recoveredJobs, releaseJobsRequest, retryNowRequest } from '@grevy/api';
 import { givenKey } from '@grevy/gateway';
 import { releaseJobs, retryJobsNow } from '@grevy/gateway/commands/recover-jobs';
+import { keyFromText, NO_KEY } from '@grevy/protocol';
 import { jsonBody } from '../../http/request-body.js';
 import { operation } from '../../operation.js';
 import { ok } from '../../response.js';
@@ -30,6 +31,12 @@ export const JOB_RECOVERY_OPERATIONS = [
     permission: releaseJobs.permission,
     body: jsonBody(releaseJobsRequest),
     response: ok(recoveredJobs),
-    handle: async ({ body }, call) => ({ count: await call.send(releaseJobs, body) }),
+    handle: async ({ body }, call) => {
+      const confirmedJobs = body.confirmedJobs?.map(({ jobKey, deadline }) => ({
+        jobKey: keyFromText(jobKey) ?? NO_KEY,
+        deadline: Number(deadline),
+      }));
+      return { count: await call.send(releaseJobs, { ...body, confirmedJobs }) };
+    },
   }),
 ];

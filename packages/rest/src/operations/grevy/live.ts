@@ -26,7 +26,6 @@ export const LIVE_OPERATIONS = [
     method: 'GET',
     path: '/grevy/events',
     summary: 'Server-sent events `change` with the keys of instances and definitions that have changed',
-    writes: false,
     permission: READS_INSTANCES,
     response: { status: 200, schema: text, contentType: 'text/event-stream' },
     handle: async (_request, call) => {
@@ -41,7 +40,6 @@ export const LIVE_OPERATIONS = [
     method: 'GET',
     path: '/grevy/health',
     summary: 'Partitions, how far the read model is behind them, back-pressure and disk, and who asks',
-    writes: false,
     permission: 'none',
     response: ok(serverHealth),
     handle: async (_request, { services, signIn, access }) => {

@@ -44,13 +44,8 @@ export const MESSAGE_OVERVIEW_OPERATION = operation({
     if (body.limit < 1 || body.limit > MAX_LISTED_MESSAGES) {
       throw badRequest(`Expected limit to be from 1 to ${MAX_LISTED_MESSAGES}, but was ${body.limit}`);
     }
-    const readModel = await call.readModel();
-    const overview = await readModel.ask(
-      'message-overview',
-      { ...body, nowMs: call.services.runtime.now() },
-      call.access,
-    );
-    const found = await withExistingReceivers(overview, readModel, call.access);
+    const overview = await call.ask('message-overview', { ...body, nowMs: call.services.runtime.now() });
+    const found = await withExistingReceivers(overview, await call.readModel(), call.access);
     return isPermitted(call.access.permissions, 'MESSAGE.READ')
       ? found
       : { ...found, missingPermission: 'MESSAGE.READ' };

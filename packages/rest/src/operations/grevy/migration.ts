@@ -30,7 +30,7 @@ export const MIGRATION_OPERATIONS = [
     method: 'POST',
     path: '/grevy/process-instances/{processInstanceKey}/migration',
     summary:
-      'Migrate a running process instance, and map the elements with equal ids; 204 unless an event keeps what the target has changed, or with recreateJobElementIds there is any finding',
+      'Migrate a running process instance, and map the elements with equal ids; 204 unless there is a finding',
     writes: true,
     permission: migrateProcessInstance.permission,
     body: jsonBody(automaticMigration),
@@ -45,13 +45,7 @@ export const MIGRATION_OPERATIONS = [
         fingerprint: body.fingerprint ?? '',
       });
       const result = migrationResultOf(path.processInstanceKey, changes, call);
-      // Decide whether the response has a body. A client that omits `recreateJobElementIds` may be of an older release. Such a
-      // client expects the status 204, except if the migration has changed the definition of an awaited BPMN event.
-      const reported =
-        body.recreateJobElementIds === undefined
-          ? result.changedEvents
-          : [...result.keptProperties, ...result.tokenConflicts, ...result.immediateEvents];
-      return reported.length > 0 ? result : undefined;
+      return Object.values(result).some((findings) => findings.length > 0) ? result : undefined;
     },
   }),
   operation({
@@ -67,9 +61,11 @@ export const MIGRATION_OPERATIONS = [
         ...migrationOf(body),
         mapsEqualIds: true,
         resubscribedIds: body.resubscribeElementIds,
-        recreatedJobIds: body.recreateJobElementIds ?? [],
+        recreatedJobIds: body.recreateJobElementIds,
         replacedFormIds: body.replaceFormElementIds,
         updatedTaskIds: body.updateTaskElementIds,
+        rejectsConflicts: true,
+        acceptedConflictIds: body.acceptedConflictIds,
       };
       const changes = await sampleChanges(body, call);
       return { ...(await startBatchOperation(call, plan, body)), ...changes };

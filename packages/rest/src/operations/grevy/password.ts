@@ -10,7 +10,6 @@ export const PASSWORD_OPERATIONS = [
     method: 'PUT',
     path: '/grevy/password',
     summary: 'Change the password of the caller, and end their other sessions',
-    writes: true,
     // Any role may call this, because it changes only the caller's own password.
     leastRole: 'viewer',
     permission: changeOwnPassword.permission,

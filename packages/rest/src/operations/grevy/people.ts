@@ -22,7 +22,6 @@ import {
 import type { Call } from '../../call.js';
 import { noSuch } from '../../entity.js';
 import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
-import { allOf, isIn } from '../../inbox/views.js';
 import { MAX_RECIPIENTS, MAX_TASKS_FOR_RECIPIENTS } from '../../limits.js';
 import { operation } from '../../operation.js';
 import { listPeople } from '../../people/listed-people.js';
@@ -31,6 +30,8 @@ import { TaskReaders } from '../../people/task-readers.js';
 import { READS_USER_TASKS } from '../../permissions.js';
 import { invalidArgument } from '../../problem.js';
 import { NO_CONTENT, ok } from '../../response.js';
+import { commandOperation } from '../../command-operation.js';
+import { allOf, isIn } from '../../conditions.js';
 
 export const PEOPLE_OPERATIONS = [
   operation({
@@ -95,41 +96,32 @@ export const PEOPLE_OPERATIONS = [
     handle: async ({ body }, { access, services }) =>
       listPeople(await services.gateway.people.current(), body, access),
   }),
-  operation({
+  commandOperation({
     method: 'PUT',
     path: '/grevy/people/{username}/departure',
     summary: 'Mark a person as having left, which stops mail and assignments and keeps the name',
-    writes: true,
+    command: markAsLeft,
     permission: 'USER.UPDATE',
     resourceId: ({ path }) => path.username,
-    response: NO_CONTENT,
-    handle: async ({ path: { username } }, call) => {
-      await call.send(markAsLeft, { username });
-    },
+    request: ({ path: { username } }) => ({ username }),
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/grevy/people/{username}/departure',
     summary: 'Remove the mark that a person has left',
-    writes: true,
+    command: markAsReturned,
     permission: 'USER.UPDATE',
     resourceId: ({ path }) => path.username,
-    response: NO_CONTENT,
-    handle: async ({ path: { username } }, call) => {
-      await call.send(markAsReturned, { username });
-    },
+    request: ({ path: { username } }) => ({ username }),
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/grevy/people/{username}',
     summary: 'Delete the name, address and groups that are remembered from a sign-in at the provider',
-    writes: true,
+    command: deletePerson,
     permission: 'USER.DELETE',
     resourceId: ({ path }) => path.username,
-    response: NO_CONTENT,
-    handle: async ({ path: { username } }, call) => {
-      await call.send(deletePerson, { username });
-    },
+    request: ({ path: { username } }) => ({ username }),
   }),
   operation({
     method: 'POST',
@@ -139,9 +131,9 @@ export const PEOPLE_OPERATIONS = [
     permission: assignUserTaskToGroup.permission,
     body: jsonBody(groupAssignmentRequest),
     response: NO_CONTENT,
-    handle: async ({ path: { userTaskKey }, body: { groupId } }, call) => {
+    handle: async ({ path: { userTaskKey }, body: { groupId, expected } }, call) => {
       await checkGroupExists(groupId, call);
-      await call.send(assignUserTaskToGroup, { userTaskKey: givenKey(userTaskKey), groupId });
+      await call.send(assignUserTaskToGroup, { userTaskKey: givenKey(userTaskKey), groupId, expected });
     },
   }),
 ];

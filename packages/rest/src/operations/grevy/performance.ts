@@ -23,7 +23,7 @@ import {
 import type { Call } from '../../call.js';
 import { MAX_COMMON_PATHS, MAX_PERFORMANCE_DAYS } from '../../limits.js';
 import { operation } from '../../operation.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY } from '../../permissions.js';
 import { badRequest } from '../../problem.js';
 import { ok } from '../../response.js';
 
@@ -33,21 +33,17 @@ const SELECTION = { allVersions: optional(flag, false), from: optional(date), to
 
 export const PERFORMANCE_OPERATIONS = [
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/performance',
     summary:
       'Throughput, percentiles of the duration, and instances with incidents: by interval and by version',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: { ...SELECTION, intervalHours: optional(integer, 1) },
     response: ok(processPerformance),
     handle: async ({ path, query }, call) => {
       const { intervalHours } = query;
       if (intervalHours < 1) throw badRequest(`intervalHours must be at least 1, but is ${intervalHours}.`);
       const asked = { ...(await versionsOf(path, query, call)), intervalHours, ...periodOf(query, call) };
-      const readModel = await call.readModel();
-      const { total, intervals, versions } = await readModel.ask('process-trend', asked, call.access);
+      const { total, intervals, versions } = await call.ask('process-trend', asked);
       return {
         total: figuresOf(total),
         intervals: intervals.map((interval) => ({
@@ -60,18 +56,14 @@ export const PERFORMANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/paths',
     summary: 'The most common paths of the instances that were completed in a period',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: SELECTION,
     response: ok(commonPaths),
     handle: async ({ path, query }, call) => {
       const asked = { ...(await versionsOf(path, query, call)), ...periodOf(query, call) };
-      const readModel = await call.readModel();
-      const { paths, ...counts } = await readModel.ask('process-paths', asked, call.access);
+      const { paths, ...counts } = await call.ask('process-paths', asked);
       const counted = paths.map(({ durations, ...each }) => ({
         ...each,
         instances: Math.round(countIn(durations)),
@@ -82,36 +74,29 @@ export const PERFORMANCE_OPERATIONS = [
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/slowest-instances',
     summary:
       'The slowest instances that were completed in a period, the oldest running ones, and where their time went',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: SELECTION,
     response: ok(slowestInstances),
     handle: async ({ path, query }, call) => {
       const nowMs = call.services.runtime.now();
       const asked = { ...(await versionsOf(path, query, call)), nowMs, ...periodOf(query, call) };
-      return (await call.readModel()).ask('slowest-instances', asked, call.access);
+      return call.ask('slowest-instances', asked);
     },
   }),
   operation({
-    method: 'GET',
+    ...INSTANCE_QUERY,
     path: '/grevy/process-definitions/{processDefinitionKey}/heat-map',
     summary:
       'The time at each element, waiting instances included; with a period, of the instances that started in it',
-    writes: false,
-    permission: READS_INSTANCES,
-    isShared: true,
     query: SELECTION,
     response: ok(heatMap),
     handle: async ({ path, query }, call) => {
       const period = (query.from ?? query.to) === undefined ? undefined : periodOf(query, call);
       const asked = { ...(await versionsOf(path, query, call)), period, nowMs: call.services.runtime.now() };
-      const readModel = await call.readModel();
-      const { isSampled, elements } = await readModel.ask('element-times', asked, call.access);
+      const { isSampled, elements } = await call.ask('element-times', asked);
       return {
         isSampled,
         elements: elements.map(({ elementId, finished, waiting }) => {

@@ -1,16 +1,13 @@
 /** The operation that lists everything that needs an operator's attention (ADR 301). */
 import { problemList } from '@grevy/api';
 import { operation } from '../../operation.js';
-import { READS_INSTANCES } from '../../permissions.js';
+import { INSTANCE_QUERY } from '../../permissions.js';
 import { ok } from '../../response.js';
 
 export const PROBLEMS_OPERATION = operation({
-  method: 'GET',
+  ...INSTANCE_QUERY,
   path: '/grevy/problems',
   summary: 'The problems that need an operator, and the kinds of problems that could not be checked',
-  writes: false,
-  permission: READS_INSTANCES,
-  isShared: true,
   response: ok(problemList),
   async handle(_request, call) {
     // A lagging read model must not fail this request, because the lag is itself a problem that the list has to show.

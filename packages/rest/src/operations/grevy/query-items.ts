@@ -11,6 +11,5 @@ export async function queryItems<Name extends ListName>(
   query: Queries[Name]['query'],
   call: Call,
 ): Promise<{ readonly items: Queries[Name]['result'] }> {
-  const readModel = await call.readModel();
-  return { items: await readModel.ask(name, query, call.access) };
+  return { items: await call.ask(name, query) };
 }

@@ -13,7 +13,6 @@ export const REQUEST_OPERATIONS = [
     method: 'GET',
     path: '/grevy/startable-processes',
     summary: 'The latest version of each process that has a none start event and that the caller may start',
-    writes: false,
     permission: perResource('PROCESS_DEFINITION.READ_PROCESS_DEFINITION', CREATES_INSTANCES),
     // Even the role `viewer` may call this. It starts nothing: the permission to create instances only filters the listed
     // processes.
@@ -41,7 +40,6 @@ export const REQUEST_OPERATIONS = [
     method: 'GET',
     path: '/grevy/requests/{processInstanceKey}',
     summary: 'A process instance that the caller has started, with its submitted variables and past steps',
-    writes: false,
     permission: 'none',
     response: ok(requestWithHistory),
     handle: async ({ path: { processInstanceKey } }, call) => {

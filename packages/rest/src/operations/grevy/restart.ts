@@ -57,7 +57,6 @@ export const RESTART_OPERATIONS = [
     method: 'GET',
     path: '/grevy/process-instances/{processInstanceKey}/restart',
     summary: 'The instance from which this one was restarted, and the one as which it was restarted',
-    writes: false,
     permission: READS_INSTANCES,
     response: ok(restartLinks),
     handle: ({ path }, call) => linksOf(path.processInstanceKey, call),

@@ -29,7 +29,6 @@ export const RUNNING_VERSION_OPERATIONS = [
     method: 'GET',
     path: '/grevy/running-versions',
     summary: 'All process definitions of a tenant that have running instances',
-    writes: false,
     // The caller needs the permission on all processes. With a partial list, the check before a deployment would overlook running
     // instances that the deployment breaks.
     permission: 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE',
@@ -50,7 +49,6 @@ export const RUNNING_VERSION_OPERATIONS = [
     path: '/grevy/process-definitions/{processDefinitionKey}/models',
     summary:
       'The file of a process, and those of the forms, decisions and processes that its bindings select now',
-    writes: false,
     permission: perResource(
       'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
       'DECISION_DEFINITION.READ_DECISION_DEFINITION',
@@ -83,7 +81,6 @@ export const RUNNING_VERSION_OPERATIONS = [
     path: '/grevy/schedules/state',
     summary:
       'The start timers and pauses of one process, with the checksum of its file and the clock of the engine',
-    writes: false,
     permission: 'PROCESS_DEFINITION.READ_PROCESS_DEFINITION',
     resourceId: ({ query }) => query.processDefinitionId,
     query: { tenantId: text, processDefinitionId: text },

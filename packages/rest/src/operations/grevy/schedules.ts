@@ -23,7 +23,6 @@ export const SCHEDULE_OPERATIONS = [
     method: 'GET',
     path: '/grevy/schedules',
     summary: 'The timer start events of all processes with their next runs, sorted by process',
-    writes: false,
     permission: READS_DEFINITIONS,
     response: ok(object({ items: listOf(schedule) })),
     handle: async (_request, call) => ({
@@ -40,7 +39,6 @@ export const SCHEDULE_OPERATIONS = [
     method: 'GET',
     path: '/grevy/process-definitions/{processDefinitionKey}/start-timers',
     summary: 'When each timer start event runs next; only the latest version of a process has timers',
-    writes: false,
     permission: READS_DEFINITIONS,
     response: ok(object({ items: listOf(scheduledStartTimer) })),
     handle: async ({ path }, call) => ({ items: await startTimersOf(path.processDefinitionKey, call) }),

@@ -3,7 +3,9 @@ import {
   authorizationCreateResult,
   authorizationRequest,
   authorizationResource,
+  optional,
   ownAuthorizationSearchResult,
+  text,
 } from '@grevy/api';
 import { changeAuthorization } from '@grevy/gateway/commands/change-identity';
 import { jsonBody, optionalJsonBody } from '../../http/request-body.js';
@@ -11,8 +13,14 @@ import { authorizationRow } from '../../identity/identity-kinds.js';
 import { ownHoldingsOf } from '../../identity/own-holdings.js';
 import { searchInMemory } from '../../identity/search-in-memory.js';
 import { type Operation, operation } from '../../operation.js';
-import { created, NO_CONTENT, ok } from '../../response.js';
+import { created, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
+import { commandOperation } from '../../command-operation.js';
+
+/** A Grevy extension: the permissions as the caller has read them, separated by commas. */
+const EXPECTED = { expectedPermissionTypes: optional(text) };
+const expectedOf = (types: string | undefined) =>
+  types === undefined ? undefined : { permissionTypes: types.split(',') };
 
 export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
   ...readingOperations('AUTHORIZATION'),
@@ -43,27 +51,29 @@ export const AUTHORIZATION_OPERATIONS: readonly Operation[] = [
     response: created(authorizationCreateResult),
     handle: ({ body }, call) => call.send(changeAuthorization, { ...body, intent: 'CREATE' }),
   }),
-  operation({
+  commandOperation({
     method: 'PUT',
     path: '/authorizations/{authorizationKey}',
     summary: 'Replace an authorization',
-    writes: true,
+    command: changeAuthorization,
     permission: 'AUTHORIZATION.UPDATE',
+    query: EXPECTED,
     body: jsonBody(authorizationRequest),
-    response: NO_CONTENT,
-    handle: async ({ path: { authorizationKey }, body }, call) => {
-      await call.send(changeAuthorization, { ...body, authorizationKey, intent: 'UPDATE' });
+    request: ({ path: { authorizationKey }, body, query }) => {
+      const expected = expectedOf(query.expectedPermissionTypes);
+      return { ...body, authorizationKey, expected, intent: 'UPDATE' as const };
     },
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/authorizations/{authorizationKey}',
     summary: 'Delete an authorization',
-    writes: true,
+    command: changeAuthorization,
     permission: 'AUTHORIZATION.DELETE',
-    response: NO_CONTENT,
-    handle: async ({ path: { authorizationKey } }, call) => {
-      await call.send(changeAuthorization, { authorizationKey, intent: 'DELETE' });
+    query: EXPECTED,
+    request: ({ path: { authorizationKey }, query }) => {
+      const expected = expectedOf(query.expectedPermissionTypes);
+      return { authorizationKey, expected, intent: 'DELETE' as const };
     },
   }),
 ];

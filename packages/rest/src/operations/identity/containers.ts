@@ -11,12 +11,17 @@ import { changeContainer } from '@grevy/gateway/commands/change-identity';
 import type { ContainerType } from '@grevy/protocol';
 import type { Call } from '../../call.js';
 import { jsonBody } from '../../http/request-body.js';
+import { useOfTenantId } from '../../identity/former-use.js';
 import { containerResult, IDENTITY_KINDS } from '../../identity/identity-kinds.js';
 import { type Operation, operation } from '../../operation.js';
-import { created, NO_CONTENT, ok } from '../../response.js';
+import { created, ok } from '../../response.js';
 import { nounOf, parameterOf, readingOperations } from './reading.js';
+import { commandOperation } from '../../command-operation.js';
 
-type Fields = Read<typeof updateContainerRequest>;
+type Fields = Omit<Read<typeof updateContainerRequest>, 'expected'> & {
+  readonly expected?: object | undefined;
+  readonly isSameTenant?: boolean | undefined;
+};
 
 export const CONTAINER_OPERATIONS: readonly Operation[] = [
   ...operationsOf('GROUP', createGroupRequest),
@@ -30,10 +35,12 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
   const save = async (
     intent: 'CREATE' | 'UPDATE',
     id: string,
-    { name, description = '' }: Fields,
+    { name, description = '', isSameTenant, expected }: Fields,
     call: Call,
   ) => {
-    await call.send(changeContainer, { intent, containerType, id, name, description });
+    const isNewTenant = containerType === 'TENANT' && intent === 'CREATE' && isSameTenant !== true;
+    const formerUse = isNewTenant ? await useOfTenantId(id, call) : 'NONE';
+    await call.send(changeContainer, { intent, containerType, id, name, description, formerUse, expected });
     return containerResult(idName, { id, name, description });
   };
   return [
@@ -53,24 +60,20 @@ function operationsOf(containerType: ContainerType, createRequest: Schema<Fields
       method: 'PUT',
       path: `/${plural}/{${idName}}`,
       summary: `Update ${nounOf(containerType)}`,
-      writes: true,
       permission: `${containerType}.UPDATE`,
       resourceId: ({ path }) => idIn(path),
       body: jsonBody(updateContainerRequest),
       response: ok(resource.getResult),
       handle: ({ path, body }, call) => save('UPDATE', idIn(path), body, call),
     }),
-    operation({
+    commandOperation({
       method: 'DELETE',
       path: `/${plural}/{${idName}}`,
       summary: `Delete ${nounOf(containerType)}`,
-      writes: true,
+      command: changeContainer,
       permission: `${containerType}.DELETE`,
       resourceId: ({ path }) => idIn(path),
-      response: NO_CONTENT,
-      handle: async ({ path }, call) => {
-        await call.send(changeContainer, { intent: 'DELETE', containerType, id: idIn(path) });
-      },
+      request: ({ path }) => ({ intent: 'DELETE' as const, containerType, id: idIn(path) }),
     }),
   ];
 }

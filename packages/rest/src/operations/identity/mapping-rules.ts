@@ -3,8 +3,9 @@ import { createMappingRuleRequest, mappingRuleResource, updateMappingRuleRequest
 import { changeMappingRule } from '@grevy/gateway/commands/change-identity';
 import { jsonBody } from '../../http/request-body.js';
 import { type Operation, operation } from '../../operation.js';
-import { created, NO_CONTENT, ok } from '../../response.js';
+import { created, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
+import { commandOperation } from '../../command-operation.js';
 
 export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
   ...readingOperations('MAPPING_RULE'),
@@ -26,26 +27,22 @@ export const MAPPING_RULE_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/mapping-rules/{mappingRuleId}',
     summary: 'Update a mapping rule',
-    writes: true,
     permission: 'MAPPING_RULE.UPDATE',
     resourceId: ({ path }) => path.mappingRuleId,
     body: jsonBody(updateMappingRuleRequest),
     response: ok(mappingRuleResource.getResult),
-    handle: async ({ path: { mappingRuleId }, body }, call) => {
-      await call.send(changeMappingRule, { ...body, mappingRuleId, intent: 'UPDATE' });
+    handle: async ({ path: { mappingRuleId }, body: { expected, ...body } }, call) => {
+      await call.send(changeMappingRule, { ...body, mappingRuleId, expected, intent: 'UPDATE' });
       return { mappingRuleId, ...body };
     },
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/mapping-rules/{mappingRuleId}',
     summary: 'Delete a mapping rule',
-    writes: true,
+    command: changeMappingRule,
     permission: 'MAPPING_RULE.DELETE',
     resourceId: ({ path }) => path.mappingRuleId,
-    response: NO_CONTENT,
-    handle: async ({ path: { mappingRuleId } }, call) => {
-      await call.send(changeMappingRule, { mappingRuleId, intent: 'DELETE' });
-    },
+    request: ({ path: { mappingRuleId } }) => ({ mappingRuleId, intent: 'DELETE' as const }),
   }),
 ];

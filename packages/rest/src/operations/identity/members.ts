@@ -14,8 +14,9 @@ import { optionalJsonBody } from '../../http/request-body.js';
 import { IDENTITY_KINDS, isVisible, readableRows, rowOf } from '../../identity/identity-kinds.js';
 import { searchInMemory } from '../../identity/search-in-memory.js';
 import { type Operation, operation } from '../../operation.js';
-import { NO_CONTENT, ok } from '../../response.js';
+import { ok } from '../../response.js';
 import { identityDataFor, nounOf, parameterOf, unknown } from './reading.js';
+import { commandOperation } from '../../command-operation.js';
 
 interface MemberKind {
   readonly plural: string;
@@ -42,23 +43,20 @@ function operationsOf(containerType: ContainerType, memberType: OwnerType): read
   const containerIdName = IDENTITY_KINDS[containerType].idName;
   const memberIdName = MEMBER_KINDS[memberType].idName;
   const change = (method: 'PUT' | 'DELETE', summary: string) =>
-    operation({
+    commandOperation({
       method,
       path: `${pathOf(containerType, memberType)}/{${memberIdName}}`,
       summary,
-      writes: true,
+      command: changeMembership,
       permission: `${containerType}.UPDATE`,
       resourceId: ({ path }) => parameterOf(path, containerIdName),
-      response: NO_CONTENT,
-      handle: async ({ path }, call) => {
-        await call.send(changeMembership, {
-          intent: method === 'PUT' ? 'CREATE' : 'DELETE',
-          containerType,
-          containerId: parameterOf(path, containerIdName),
-          memberType,
-          memberId: parameterOf(path, memberIdName),
-        });
-      },
+      request: ({ path }) => ({
+        intent: method === 'PUT' ? ('CREATE' as const) : ('DELETE' as const),
+        containerType,
+        containerId: parameterOf(path, containerIdName),
+        memberType,
+        memberId: parameterOf(path, memberIdName),
+      }),
     });
   const membersOf = ({ memberships }: IdentityData, containerId: string) =>
     memberships

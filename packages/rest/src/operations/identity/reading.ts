@@ -34,7 +34,6 @@ export function readingOperations(type: IdentityValueType): readonly Operation[]
       method: 'GET',
       path: `/${plural}/{${idName}}`,
       summary: `Get ${nounOf(type)}`,
-      writes: false,
       permission: `${type}.READ`,
       resourceId: ({ path }) => parameterOf(path, idName),
       response: ok(resource.getResult),

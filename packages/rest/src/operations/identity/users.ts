@@ -3,10 +3,11 @@ import { createUserRequest, updateUserRequest, userResource } from '@grevy/api';
 import { changeUser, createInitialAdmin } from '@grevy/gateway/commands/change-identity';
 import { jsonBody } from '../../http/request-body.js';
 import { userResult } from '../../identity/identity-kinds.js';
-import { useOfUsername } from '../../identity/username-use.js';
+import { useOfUsername } from '../../identity/former-use.js';
 import { type Operation, operation } from '../../operation.js';
-import { created, NO_CONTENT, ok } from '../../response.js';
+import { created, ok } from '../../response.js';
 import { readingOperations } from './reading.js';
+import { commandOperation } from '../../command-operation.js';
 
 export const USER_OPERATIONS: readonly Operation[] = [
   ...readingOperations('USER'),
@@ -29,7 +30,6 @@ export const USER_OPERATIONS: readonly Operation[] = [
     method: 'PUT',
     path: '/users/{username}',
     summary: 'Update a user',
-    writes: true,
     permission: 'USER.UPDATE',
     resourceId: ({ path }) => path.username,
     body: jsonBody(updateUserRequest),
@@ -37,17 +37,14 @@ export const USER_OPERATIONS: readonly Operation[] = [
     handle: async ({ path: { username }, body }, call) =>
       userResult(await call.send(changeUser, { ...body, username, intent: 'UPDATE' })),
   }),
-  operation({
+  commandOperation({
     method: 'DELETE',
     path: '/users/{username}',
     summary: 'Delete a user',
-    writes: true,
+    command: changeUser,
     permission: 'USER.DELETE',
     resourceId: ({ path }) => path.username,
-    response: NO_CONTENT,
-    handle: async ({ path: { username } }, call) => {
-      await call.send(changeUser, { username, intent: 'DELETE' });
-    },
+    request: ({ path: { username } }) => ({ username, intent: 'DELETE' as const }),
   }),
   operation({
     method: 'POST',

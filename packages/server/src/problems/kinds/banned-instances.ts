@@ -1,12 +1,10 @@
 /**
  * Finds banned process instances, which are running instances that an unexpected engine error has stopped. They have no incident.
  */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { searchOfKeys, summed } from '../summed-groups.js';
 
 export const BANNED_INSTANCES: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_3,
   toleratesLag: true,
   async find({ ask }) {
     return summed(await ask('banned-instances', {}), () => []).map(({ finding, groups }) => {

@@ -1,10 +1,8 @@
 /** Instances in which a token waits at a join that can never fire. They have no incident. */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { SEARCHED_KEYS, searchOfKeys, summed } from '../summed-groups.js';
 
 export const DEADLOCKS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_4,
   toleratesLag: true,
   async find({ ask }) {
     const all = await ask('deadlocked-instances', { isPeriodic: true, maxKeys: SEARCHED_KEYS });

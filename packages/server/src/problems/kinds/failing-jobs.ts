@@ -4,8 +4,6 @@
  *   retried.
  * - Jobs whose timeout is too short, which shows in completions that arrive after a timeout.
  */
-import { FEATURE_LEVELS } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
 import type { LateJobs, RetriedJob, RetriedJobs } from '@grevy/read-model';
 import type { Finding, ProblemCheck } from '../problem-check.js';
 import { findingOfJobs, maxBy, searchOf, summed, sumOf } from '../summed-groups.js';
@@ -28,12 +26,10 @@ const MIN_DURATION_MS = 15_000;
 const LATE = { periodMs: 3_600_000, minJobs: 10, inTimeToClear: 5, resolutionMs: 1_000 };
 
 export const FAILING_JOBS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_2,
-  async find({ ask, bus, nowMs }) {
-    const knowsLateJobs = (bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_1_3;
+  async find({ ask, nowMs }) {
     const [retried, late] = await Promise.all([
       ask('retried-jobs', { isPeriodic: true }),
-      knowsLateJobs ? ask('late-jobs', { sinceMs: nowMs - LATE.periodMs }) : [],
+      ask('late-jobs', { sinceMs: nowMs - LATE.periodMs }),
     ]);
     const findings = [...lateFindings(late), ...retriedFindings(retried, nowMs)];
     return [...new Map(findings.map((finding) => [finding.key, finding])).values()];
@@ -47,7 +43,7 @@ function retriedFindings(retried: readonly RetriedJobs[], nowMs: number): readon
     .filter(({ groups, oldestMs }) => nowMs - oldestMs >= MIN_DURATION_MS && keepsFailing(sampleOf(groups)))
     .flatMap(({ groups }) => groups);
   return summed(failing, ({ jobType }) => [jobType]).map((jobs) => {
-    const byCause = groupBy(sampleOf(jobs.groups), ({ causeHash }) => causeHash);
+    const byCause = Map.groupBy(sampleOf(jobs.groups), ({ causeHash }) => causeHash);
     const [causeHash, commonest] = maxBy([...byCause], ([, { length }]) => length);
     const backingOff = sumOf(jobs.groups, (group) => group.backingOff);
     const { elementId } = jobs.largest;

@@ -1,10 +1,8 @@
 /** Instances that loop through a worker without a pause. Such a loop may be wanted, so the engine does not stop it. */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { searchOfKeys, summed } from '../summed-groups.js';
 
 export const FAST_LOOPS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_5,
   async find({ ask, nowMs }) {
     // The findings are not grouped by element, because each check may catch the same loop at a different element.
     return summed(await ask('fast-loops', { nowMs }), () => []).map(({ finding, groups, largest }) => ({

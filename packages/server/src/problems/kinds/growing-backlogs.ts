@@ -3,8 +3,7 @@
  * processes, because one process's jobs may wait behind those of another. Jobs that a job policy throttles form a separate queue,
  * because other jobs overtake them. Jobs held by a hung worker also count as waiting.
  */
-import { type BacklogReason, FEATURE_LEVELS } from '@grevy/protocol';
-import { groupBy } from '@grevy/protocol/group-by';
+import type { BacklogReason } from '@grevy/protocol';
 import type { JobQueue, QueueFlow } from '@grevy/read-model';
 import { jobsOfHungWorkers } from '../hung-workers.js';
 import type { Finding, ProblemCheck } from '../problem-check.js';
@@ -49,7 +48,6 @@ interface Queue {
 }
 
 export const GROWING_BACKLOGS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_3,
   async find(context) {
     const { ask, findingsOf, state, nowMs } = context;
     const halted = (await state.partitions()).find(
@@ -73,7 +71,10 @@ export const GROWING_BACKLOGS: ProblemCheck = {
       latestSinceMs: nowMs - PERIOD_MS.min,
       minAgeMs: BURST_MS,
     };
-    const flows = groupBy(queues.length === 0 ? [] : await ask('queue-flows', query), ({ queue }) => queue);
+    const flows = Map.groupBy(
+      queues.length === 0 ? [] : await ask('queue-flows', query),
+      ({ queue }) => queue,
+    );
 
     const stuck = new Map<JobQueue, Pick<Finding, 'reason' | 'worker'>>();
     for (const jobs of all)
@@ -112,11 +113,11 @@ function placeOf(jobs: Pick<Finding, 'tenantId' | 'processDefinitionId' | 'jobTy
 }
 
 function queuesOf(all: readonly JobQueue[], nowMs: number): readonly Queue[] {
-  const byType = groupBy(all, ({ tenantId, jobType }) => `${tenantId} ${jobType}`);
+  const byType = Map.groupBy(all, ({ tenantId, jobType }) => `${tenantId} ${jobType}`);
   return [...byType.values()].flatMap((groups) => {
     const allWaiting = groups.filter(({ holder }) => holder === null);
     const allHeld = groups.filter(({ holder, oldestMs }) => holder !== null && nowMs - oldestMs > BURST_MS);
-    return [...groupBy(allWaiting, ({ isLimited }) => isLimited)].map(([isLimited, waiting]) => {
+    return [...Map.groupBy(allWaiting, ({ isLimited }) => isLimited)].map(([isLimited, waiting]) => {
       const own = allHeld.filter((jobs) => jobs.isLimited === isLimited);
       return {
         waiting,

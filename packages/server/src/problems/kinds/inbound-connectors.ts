@@ -3,7 +3,8 @@
  * each runtime may consume its own share of a topic.
  */
 import { FULL_ACCESS } from '@grevy/protocol';
-import { connectorOverviewOf, NOT_RUNNING } from '@grevy/rest';
+import { connectorOverviewOf } from '@grevy/rest';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { Finding, ProblemCheck } from '../problem-check.js';
 import { RUNNING, searchOf } from '../summed-groups.js';
 
@@ -26,7 +27,7 @@ export const INBOUND_CONNECTORS: ProblemCheck = {
         search: searchOf({ state: RUNNING }),
         elementId,
         errorMessage,
-        mayBeTransient: errorMessage === NOT_RUNNING,
+        mayBeTransient: errorReasonOf(errorMessage)?.kind === 'CONNECTOR_NOT_RUNNING',
       });
     }
     return [...findings.values()];

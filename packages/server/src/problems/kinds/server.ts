@@ -5,6 +5,8 @@ import type { ProblemCheck } from '../problem-check.js';
 
 const TRANSIENT: readonly ServerProblemReason[] = [
   'BROKER_DOWN',
+  'LINK_DOWN',
+  'EXPORTER_MISSING',
   'EXPORTING_PAUSED',
   'OVERLOADED',
   'HISTORY_UNAVAILABLE',

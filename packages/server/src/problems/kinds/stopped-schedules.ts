@@ -2,12 +2,10 @@
  * Reports the timer start events that no longer start instances, because their cycle expression could not be evaluated. The
  * incident for that failure may be long gone, so nothing else would show the problem.
  */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { RUNNING, searchOf } from '../summed-groups.js';
 
 export const STOPPED_SCHEDULES: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_5,
   async find({ ask, nowMs }) {
     const schedules = await ask('stopped-schedules', { isPeriodic: true });
     return schedules.map(({ tenantId, processDefinitionId, processName, elementId, elementName }) => ({

@@ -2,7 +2,6 @@
  * Finds open user tasks that are in no known person's inbox. Such a task is reported even though an operator could find it in the
  * list of all tasks.
  */
-import { FEATURE_LEVELS } from '@grevy/protocol';
 import type { ProblemCheck } from '../problem-check.js';
 import { searchOf, summed } from '../summed-groups.js';
 import { addresseesOf, TaskAudience } from '../task-audience.js';
@@ -13,7 +12,6 @@ import { addresseesOf, TaskAudience } from '../task-audience.js';
 const FIRST_SIGN_IN_MS = 24 * 3_600_000;
 
 export const UNREACHABLE_TASKS: ProblemCheck = {
-  featureLevel: FEATURE_LEVELS.GREVY_1_3,
   async find({ ask, gateway, nowMs }) {
     // Without sign-in no task is unreachable, because everybody can choose any name and groups.
     if (gateway.settings.authentication.mode === 'none') return [];

@@ -2,7 +2,6 @@
  * Finds jobs without a worker. Jobs count as served while a worker that may take them polls, has an open stream, or holds jobs of
  * their type and so may be at full capacity.
  */
-import { groupBy } from '@grevy/protocol/group-by';
 import type { JobQueue } from '@grevy/read-model';
 import type { SurveyedWorker } from '../../cluster/worker-survey.js';
 import type { Finding, ProblemCheck } from '../problem-check.js';
@@ -12,11 +11,11 @@ export const UNSERVED_JOBS: ProblemCheck = {
   async find({ ask, survey }) {
     const all = await ask('job-queues', { isPeriodic: true, withPaused: true });
     const queues = all.filter(({ holder, isPaused }) => holder !== null || isPaused !== 1);
-    const waiting = [...groupBy(queues, ({ jobType }) => jobType)].filter(([, ofType]) =>
+    const waiting = [...Map.groupBy(queues, ({ jobType }) => jobType)].filter(([, ofType]) =>
       ofType.some(({ holder }) => holder === null),
     );
     if (waiting.length === 0) return [];
-    const workersByType = groupBy(
+    const workersByType = Map.groupBy(
       await survey.workers(waiting.map(([jobType]) => jobType)),
       ({ jobType }) => jobType,
     );
@@ -26,7 +25,7 @@ export const UNSERVED_JOBS: ProblemCheck = {
 
 /** Returns the unserved jobs among the queues and workers of one job type. */
 function unservedAmong(queues: readonly JobQueue[], known: readonly SurveyedWorker[]): readonly Finding[] {
-  const byName = groupBy<SurveyedWorker, string | null>(known, ({ worker }) => worker);
+  const byName = Map.groupBy<string | null, SurveyedWorker>(known, ({ worker }) => worker);
   const held = queues.filter(({ holder }) => holder !== null);
   // A worker's name is not enough to identify it, because workers of different tenants may share a client's default name.
   const holders = held.map(

@@ -45,7 +45,7 @@ export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Ro
  * before the comparison. Identity data is among them, because the import verifies it by itself.
  */
 const UNMOVED_TABLES =
-  /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|idempotency-keys|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
+  /^(identity-.*|initial-entries|group-names.*|sign-outs|webhook-claims|idempotency-keys|batch-operation.*|history-deletion.*|deleted-resources|banned-instances|import-.*|inbox|outbox-.*|awaited-requests|pending-distributions|lowest-key|compaction-point|cluster-variables-last-change)$/;
 
 /**
  * Matches the tables that are not compared, because they legitimately differ after an import. They contain the keys of the

@@ -61,6 +61,7 @@ type startInstruction struct {
 // outcome is what a worker does with each job: one of the fields.
 type outcome struct {
 	Complete   variables `json:"complete"`
+	Call       string    `json:"call"`
 	Fail       *request  `json:"fail"`
 	ThrowError *request  `json:"throwError"`
 }

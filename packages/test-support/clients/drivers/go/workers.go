@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"sync"
 	"time"
 
@@ -46,6 +47,14 @@ func handlerOf(wanted outcome) worker.JobHandler {
 	return func(client worker.JobClient, job entities.Job) {
 		ctx, cancel := context.WithTimeout(context.Background(), unaryTimeout)
 		defer cancel()
+		if wanted.Call != "" {
+			response, err := http.Get(fmt.Sprintf("%s/?job=%d", wanted.Call, job.Key))
+			if err != nil {
+				_, _ = client.NewFailJobCommand().JobKey(job.Key).Retries(job.Retries - 1).ErrorMessage(err.Error()).Send(ctx)
+				return
+			}
+			_ = response.Body.Close()
+		}
 		switch {
 		case wanted.Fail != nil:
 			_, _ = client.NewFailJobCommand().JobKey(job.Key).Retries(wanted.Fail.Retries).

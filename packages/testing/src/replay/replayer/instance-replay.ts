@@ -11,7 +11,7 @@ import {
   type RecordOf,
   type ValueType,
 } from '@grevy/protocol';
-import { append } from '@grevy/protocol/group-by';
+import { append } from '@grevy/protocol/grouping';
 import { MAX_SURPLUS_EVENTS } from '../../limits.js';
 import {
   clipped,

@@ -55,7 +55,7 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
 
 /** Whether the incident is raised when a worker activates a job, which never happens in a replay. */
 function isOfActivation({ errorType, jobKey }: ValueOf<'INCIDENT'>): boolean {
-  return jobKey > 0 && (errorType === 'MESSAGE_SIZE_EXCEEDED' || isSecretIncident(errorType, true));
+  return jobKey > 0 && (errorType === 'MESSAGE_SIZE_EXCEEDED' || isSecretIncident(errorType));
 }
 
 /** Returns the part of a recorded event that a replay needs, or undefined if it needs none of it. */

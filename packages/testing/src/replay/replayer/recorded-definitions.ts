@@ -194,7 +194,10 @@ function keyOf({ highestKey }: Deployment): Key {
 
 function read({ name, content }: ModelFile, runsUserTasksAsJobs: boolean): ReadFile | undefined {
   const runtime = { nowMs: Date.now(), zone: 'UTC', random: Math.random };
-  const options = { evaluation: { runtime, runsUserTasksAsJobs }, allowsStraightThroughLoops: true };
+  const options = {
+    evaluation: { runtime, runsUserTasksAsJobs, isStored: true },
+    allowsStraightThroughLoops: true,
+  };
   return readEachResource([{ resourceName: name, resource: content }], options)[0];
 }
 

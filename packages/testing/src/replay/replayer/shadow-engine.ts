@@ -5,7 +5,6 @@
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import {
   counterOfKey,
-  DEFAULT_TENANT_ID,
   LATEST_FEATURE_LEVEL,
   NO_KEY,
   type AnyRecord,
@@ -13,6 +12,7 @@ import {
   type Key,
   type Sender,
   type ValueType,
+  PLAIN_ENVELOPE,
 } from '@grevy/protocol';
 import type { Recording } from './recording.js';
 import { draft, FailedCommand, type Draft, type ReplayEngine, type Start } from './replay-engine.js';
@@ -178,19 +178,13 @@ export class ShadowEngine implements ReplayEngine {
 
   #recordOf(recordType: 'EVENT' | 'COMMAND', { valueType, intent, key, value }: Draft): AnyRecord {
     const record: Record<keyof AnyRecord, unknown> = {
+      ...PLAIN_ENVELOPE,
       ...{ recordType, valueType, intent, key, value },
       position: this.#position++,
-      sourceRecordPosition: -1,
+      sender: undefined,
       timestamp: this.#now,
-      rejectionType: 'NULL_VAL',
-      rejectionReason: '',
       brokerVersion: '',
       partitionId: this.#recording.start.partitionId,
-      authorizedTenants: [DEFAULT_TENANT_ID],
-      recordVersion: 1,
-      processedInBatch: false,
-      operationReference: undefined,
-      sender: undefined,
     };
     // The cast is safe because `draft` has built the value with the schema of its value type.
     return record as AnyRecord;

@@ -15,7 +15,7 @@ export function sampleOfDecisions(xml: string, runtime: FeelRuntime): JsonObject
   const bytes = new TextEncoder().encode(xml);
   const parsed = parseXml(bytes);
   if (!parsed.ok) return {};
-  const read = readDmn(bytes);
+  const read = readDmn(bytes, { isStored: true });
   const model = read.ok ? read.model : undefined;
   const variables = new Domain();
   const reader = new ExpressionReader(variables);

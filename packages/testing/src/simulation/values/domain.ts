@@ -3,6 +3,7 @@
  * expressions: `total > 100` gives `total` the values 99, 100 and 101.
  */
 import type { JsonObject, JsonValue } from '@grevy/client';
+import { getOrCreate } from '@grevy/protocol';
 
 /** A function that returns a random number from 0 to below 1. */
 export type Random = () => number;
@@ -49,11 +50,7 @@ export class Domain {
 
   /** Returns the domain of a context's entry. Variables are the entries of the outermost context. */
   field(name: string): Domain {
-    const known = this.#fields.get(name);
-    if (known !== undefined) return known;
-    const field = new Domain();
-    this.#fields.set(name, field);
-    return field;
+    return getOrCreate(this.#fields, name, () => new Domain());
   }
 
   /**

@@ -11,6 +11,7 @@ import {
 import { TOKEN_CONFLICT_REPORT } from '../../../limits.js';
 import type { ElementPlan } from '../element-plan.js';
 import { type Migration, targetIdOf } from '../migration.js';
+import { lostCompensationsOf, newCompensationsOf } from './compensation-conflicts.js';
 import { isInFlow, type ScopeTokens, scopeTokensOf, waitsAtJoin } from './scope-tokens.js';
 import { type Progress, stepProgress } from './step-progress.js';
 import { starvedFlows } from './stuck-joins.js';
@@ -31,7 +32,9 @@ export function tokenConflictsOf(
   elements: readonly ElementPlan[],
 ): readonly TokenConflictValue[] {
   const [source, target] = [tokenGraphOf(migration.source), tokenGraphOf(migration.target)];
-  if (source === undefined || target === undefined) return [tooLarge(migration)];
+  const lost = migration.reportsCompensations ? lostCompensationsOf(migration, elements) : [];
+  if (source === undefined || target === undefined)
+    return withinLimit(migration, [tooLarge(migration), ...lost]);
   const scopes = scopeTokensOf(elements, source, target);
   const values = new Map<string, Conflict>();
   for (const conflict of conflictsIn(migration, scopes)) {
@@ -42,11 +45,19 @@ export function tokenConflictsOf(
   const modification = conflicts.every(({ scope }) => runsOnce(scope, elements))
     ? modificationFor(migration, scopes, conflicts)
     : undefined;
-  return conflicts.map(({ value }, index) =>
-    index < TOKEN_CONFLICT_REPORT.conflicts
-      ? tokenConflict.create({ ...value, ...modification })
-      : tooLarge(migration),
-  );
+  return withinLimit(migration, [
+    ...conflicts.map(({ value }) => tokenConflict.create({ ...value, ...modification })),
+    ...lost,
+    ...(migration.reportsCompensations ? newCompensationsOf(migration, elements, scopes) : []),
+  ]);
+}
+
+function withinLimit(
+  migration: Migration,
+  conflicts: readonly TokenConflictValue[],
+): readonly TokenConflictValue[] {
+  const limit = TOKEN_CONFLICT_REPORT.conflicts;
+  return conflicts.length > limit ? [...conflicts.slice(0, limit), tooLarge(migration)] : conflicts;
 }
 
 /** Creates the TOO_LARGE conflict, which a report shows in place of the conflicts that it has to leave out. */

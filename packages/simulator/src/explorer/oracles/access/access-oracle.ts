@@ -35,6 +35,7 @@ const REPAIRS: readonly string[] = [
   'POST /incidents/{incidentKey}/resolution',
   'POST /grevy/incidents/{incidentKey}/correction',
   'POST /grevy/incidents/{incidentKey}/correction/dry-run',
+  'POST /grevy/incidents/correction/dry-run',
   'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
   'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
   'POST /grevy/jobs/retry-now',

@@ -162,15 +162,18 @@ export const CHANGE_RULES: Rules = {
   ),
   ...each(
     (context) => {
-      const { incidentKey = null, otherIncidentKeys } = context.fields;
+      const { cases = [context.fields] } = context.fields;
       const updates = onKey('key', IN_INSTANCE, onProcess(UPDATE));
-      const keys = [incidentKey, ...listOf(otherIncidentKeys)];
+      const keys = (cases as readonly (typeof context.fields)[]).flatMap(
+        ({ incidentKey = null, otherIncidentKeys }) => [incidentKey, ...listOf(otherIncidentKeys)],
+      );
       return withCalledProcesses(all(...keys.map((key) => () => updates({ ...context, fields: { key } }))))(
         context,
       );
     },
     'POST /grevy/incidents/{incidentKey}/correction',
     'POST /grevy/incidents/{incidentKey}/correction/dry-run',
+    'POST /grevy/incidents/correction/dry-run',
   ),
 
   ...each(firstOf(updatesJob, completesTaskAsJob), 'CompleteJob', 'POST /jobs/{jobKey}/completion'),
@@ -261,7 +264,7 @@ export const CHANGE_RULES: Rules = {
   'DELETE /grevy/people/{username}/departure': needs('USER', 'UPDATE', 'username'),
   'PUT /grevy/password': ({ rights, fields }) => fields['currentPassword'] === rights.username,
   ...each(
-    needs('AUTHORIZATION', 'CREATE'),
+    changesImport,
     ...[
       'begin',
       'resources',
@@ -280,6 +283,16 @@ export const CHANGE_RULES: Rules = {
   ...management('/authorizations', 'AUTHORIZATION', 'authorizationKey'),
   ...Object.fromEntries(CONTAINERS.flatMap((container) => Object.entries(containerRules(container)))),
 };
+
+/** An import also needs every tenant that has definitions or messages. The oracle knows only which tenants have ever had some. */
+function changesImport({ rights, entities }: RequestContext): Verdict {
+  if (!rights.has('AUTHORIZATION', 'CREATE')) return false;
+  const kinds = ['process', 'decision requirements', 'form', 'resource', 'message'] as const;
+  return (
+    kinds.every((kind) => entities.ofKind(kind).every(({ tenantId }) => rights.hasTenant(tenantId))) ||
+    undefined
+  );
+}
 
 function management(path: string, resourceType: string, idField: string): Rules {
   return {
@@ -370,11 +383,11 @@ function deletesResource(context: RequestContext): Verdict {
 }
 
 /**
- * Adapts a rule to requests with `refreshCopies`, which may also change called processes. Only the engine knows which ones, so
+ * Adapts a rule to requests that refresh copies, and so may also change called processes. Only the engine knows which ones, so
  * the verdict is left open unless the caller may update all processes.
  */
 function withCalledProcesses(rule: Rule): Rule {
   return all(rule, ({ rights, fields }) =>
-    fields['refreshCopies'] !== true || rights.has('PROCESS_DEFINITION', UPDATE, '*') ? true : undefined,
+    fields['refreshCopies'] === false || rights.has('PROCESS_DEFINITION', UPDATE, '*') ? true : undefined,
   );
 }

@@ -94,6 +94,7 @@ export const READ_RULES: Rules = {
       '/resumption/count',
       '/incident-resolution/count',
       '/modification/count',
+      '/migration/count',
       '/deletion/count',
     ),
   ),

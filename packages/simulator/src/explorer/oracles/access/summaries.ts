@@ -30,6 +30,7 @@ export const SUMMARIES: Readonly<Record<string, string>> = {
   'POST /grevy/process-instances/resumption/count': 'SUSPEND_PROCESS_INSTANCE',
   'POST /grevy/process-instances/incident-resolution/count': 'UPDATE_PROCESS_INSTANCE',
   'POST /grevy/process-instances/modification/count': 'MODIFY_PROCESS_INSTANCE',
+  'POST /grevy/process-instances/migration/count': 'UPDATE_PROCESS_INSTANCE',
   'POST /grevy/process-instances/deletion/count': 'DELETE_PROCESS_INSTANCE',
 };
 
@@ -47,6 +48,8 @@ export async function checkSummary(
     if (!rights.onProcess(READ, '*') || !rights.hasTenantsOf(administrator)) return;
     const whole = JSON.stringify((await product.call(ADMINISTRATOR, request)).body);
     if (shown === whole) return;
+    const mayKnowEveryone = rights.has('USER', 'READ') && rights.has('GROUP', 'READ');
+    if (!mayKnowEveryone && withoutOtherTenants(shown) === withoutOtherTenants(whole)) return;
     const detail = `${rights.username} gets ${shown} instead of ${whole}`;
     throw new Violation(`access: ${request.operation} leaves out what the caller may read`, detail);
   }
@@ -61,4 +64,18 @@ export async function checkSummary(
     `access: ${request.operation} counts without the permission`,
     `${rights.username} gets ${shown}`,
   );
+}
+
+/**
+ * Makes two explanations of an unreachable task equal: that its addressee is outside of the tenant, and that the addressee is
+ * unknown. A caller who may not look that addressee up gets the second (docs/reference/problems.md).
+ */
+function withoutOtherTenants(summary: string): string {
+  return summary
+    .replaceAll(/The user ‘[^’]*’ does not belong to the tenant (‘[^’]*’)\./g, 'Not in $1.')
+    .replaceAll(/No known user of the tenant (‘[^’]*’) has the username ‘[^’]*’\./g, 'Not in $1.')
+    .replaceAll(
+      /No member of the group (‘[^’]*’) belongs to the tenant ‘[^’]*’\./g,
+      'Nobody is known to be in the group $1.',
+    );
 }

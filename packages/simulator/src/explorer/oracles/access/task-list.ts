@@ -22,7 +22,10 @@ const START: Allowed = [
   /^(processDefinition(Key|Id|Version)|bpmnProcessId|version|tenantId|request|awaitCompletion|fetchVariables|requestTimeout)$/,
   startsLatest,
 ];
-const COMPLETION: Allowed = [/^(userTaskKey|jobKey|variables|keptValues|result)$/, onPeople(completes)];
+const COMPLETION: Allowed = [
+  /^(userTaskKey|jobKey|variables|keptValues|expectedVariables|result)$/,
+  onPeople(completes),
+];
 
 /**
  * The operations that a task list user may call, each with its allowed request fields and an additional check. A process may not
@@ -35,11 +38,11 @@ const ALLOWED: Readonly<Record<string, Allowed>> = {
   [`POST ${TASK}/completion`]: COMPLETION,
   'POST /jobs/{jobKey}/completion': COMPLETION,
   CompleteJob: COMPLETION,
-  [`POST ${TASK}/assignment`]: [/^(userTaskKey|assignee|allowOverride)$/, onPeople(handsOver)],
-  [`POST /grevy${TASK}/group-assignment`]: [/^(userTaskKey|groupId)$/, onPeople(handsOver)],
-  [`DELETE ${TASK}/assignee`]: [/^userTaskKey$/, () => true],
+  [`POST ${TASK}/assignment`]: [/^(userTaskKey|assignee|allowOverride|expected)$/, onPeople(handsOver)],
+  [`POST /grevy${TASK}/group-assignment`]: [/^(userTaskKey|groupId|expected)$/, onPeople(handsOver)],
+  [`DELETE ${TASK}/assignee`]: [/^(userTaskKey|expectedAssignee)$/, () => true],
   [`PATCH ${TASK}`]: [
-    /^(userTaskKey|changeset)$/,
+    /^(userTaskKey|changeset|expected)$/,
     ({ fields }) => Object.keys(objectOf(fields['changeset'])).every((name) => /Date$|^priority$/.test(name)),
   ],
   'POST /documents': [

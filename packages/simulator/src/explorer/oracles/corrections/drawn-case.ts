@@ -40,13 +40,11 @@ export interface DrawnCase {
    * `drawCase`.
    */
   readonly model: string;
-  /** Maps each element and process to its own ID and the IDs of its enclosing elements and processes, including calling ones. */
-  readonly ancestors: ReadonlyMap<string, readonly string[]>;
 }
 
 export function drawCase(dice: Dice, id: string): DrawnCase {
   const processes: string[] = [];
-  const ancestors = new Map<string, readonly string[]>();
+  const activityIds = new Set<string>();
   const platform = dice.oneOf(['8.3.0', '8.9.0']);
   let count = 0;
 
@@ -92,7 +90,7 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
 
   function activityOf(elementId: string, outer: readonly Readable[], outside: readonly string[]): string {
     const around = [...outside, elementId];
-    ancestors.set(elementId, around);
+    activityIds.add(elementId);
     const own: Readable[] = [];
     const attributes: string[] = [];
     const list = dice.chance(0.3) ? dice.anyOf(outer.filter(({ type }) => type === 'items')) : undefined;
@@ -111,7 +109,7 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
       attributes.push(`in.${path}='=${source}'`);
       own.push(...withFields({ path, type }));
     }
-    const depth = outside.filter((each) => ancestors.has(each)).length;
+    const depth = outside.filter((each) => activityIds.has(each)).length;
     const kind = depth === MAX_DEPTH ? 'task' : dice.oneOf(['task', 'task', 'subProcess', 'call']);
     if (kind === 'task') return `serviceTask type=${JOB_TYPE} ${attributes.join(' ')}`;
     if (kind === 'subProcess')
@@ -145,7 +143,7 @@ export function drawCase(dice: Dice, id: string): DrawnCase {
     { path: 'note', type: 'string' },
   ] as const;
   addProcess(id, variables.flatMap(withFields), []);
-  return { model: processes.join('\n'), ancestors };
+  return { model: processes.join('\n') };
 }
 
 function withFields(readable: Readable): readonly Readable[] {

@@ -1,7 +1,7 @@
 /**
  * Checks that correcting a variable has the same effect as starting with the right value (spec 13 §9.7). The failed job and all
- * later jobs must get the same variables as in a twin instance that started with the right values, unless the correction's
- * preview said otherwise. These test cases run in a separate installation.
+ * later jobs must get the same variables as in a twin instance that started with the right values, except for the results of
+ * earlier steps, which are not computed again. These test cases run in a separate installation.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { deploymentRequest } from '../../deployment-request.js';
@@ -15,7 +15,7 @@ import { checkCorrectedLoop } from './each-row-once.js';
 import { checkPreview, previewOf } from './previews.js';
 
 const CASES_PER_SCENARIO = 3;
-const LOOPS_PER_SCENARIO = 2;
+const LOOPS_PER_SCENARIO = 4;
 /** The highest index of the step that is made to fail. */
 const LATEST_FAILURE = 5;
 const PATHS = [
@@ -116,7 +116,7 @@ class CorrectedCase {
       (await this.#send({ api: 'rest', operation: `${operation}/dry-run`, path, body: {} }))['steps'],
     );
     const edits = this.#drawEdits(itemsIn(step?.['fields']), caseKey);
-    this.#correction = { edits, refreshCopies: this.dice.chance(0.5), reportResult: true };
+    this.#correction = { edits, reportResult: true };
     const request = { api: 'rest', operation, path, body: this.#correction } as const;
     const preview = await previewOf(this.product, ADMINISTRATOR, request);
     if (!preview.isSuccess) this.#fail('an honest correction is accepted', JSON.stringify(preview.body));
@@ -169,16 +169,6 @@ class CorrectedCase {
 
   #checkJob(job: Item, ofTwin: Item, isFailed: boolean): void {
     const kept = itemsIn(this.#preview['kept']);
-    const around = this.#drawn.ancestors.get(textIn(job['elementId'])) ?? [];
-    const mayKeepCopies = kept.some(({ kind, elementId }) => {
-      // The correction may leave old values in a called process. That process may return them to its caller, so later jobs of the
-      // caller may have old values too.
-      const mayReturn =
-        kind === 'CALLED_PROCESS' &&
-        (this.#drawn.ancestors.get(callOf(textIn(elementId)))?.length ?? 0) === 2;
-      return kind !== 'RESULT' && (mayReturn || around.includes(textIn(elementId)));
-    });
-    if (mayKeepCopies && !isFailed) return;
     const results = kept.flatMap(({ kind, name }) => (kind === 'RESULT' ? textIn(name) : []));
     const isExcused = (name: string) =>
       results.includes(name) || (RESULT_NAME.test(name) && results.some((each) => RESULT_NAME.test(each)));
@@ -210,10 +200,6 @@ class CorrectedCase {
       `${detail}\nCorrection: ${correction}\nKept: ${kept}\n${this.#drawn.model}`,
     );
   }
-}
-
-function callOf(processId: string): string {
-  return processId.replace(/_called$/, '');
 }
 
 /** Splits a path into its steps. It only supports the simple paths of the generated cases. */

@@ -147,6 +147,7 @@ export const CHECKS: Readonly<Record<string, Check>> = {
   'POST /grevy/process-instances/resumption/count': countOf('RESUME_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/incident-resolution/count': countOf('RESOLVE_INCIDENT'),
   'POST /grevy/process-instances/modification/count': countOf('MODIFY_PROCESS_INSTANCE'),
+  'POST /grevy/process-instances/migration/count': countOf('MIGRATE_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/deletion/count': countOf('DELETE_PROCESS_INSTANCE'),
   'POST /grevy/process-instances/erasure-dry-run': erasurePreview,
   'POST /grevy/documents/search': listedDocuments,

@@ -277,8 +277,14 @@ function checkMessages(query: Query, allEvents: readonly Item[], instance: strin
   for (const { value } of subscriptions.filter(({ intent }) => intent === 'CORRELATED')) {
     const message = published.find(({ key }) => key === value.messageKey);
     const request = message && history.requestOf(message);
+    // Only the first message of a request is the client's. Any later one comes from a process that the request has advanced.
     const isOwn =
       request?.valueType === 'MESSAGE' &&
+      message ===
+        published.find(
+          (each) =>
+            each.partitionId === request.partitionId && each.sourceRecordPosition === request.position,
+        ) &&
       request.value.name === value.messageName &&
       request.value.inbound.fingerprints.length === 0;
     const sender = isOwn ? request.sender?.name : undefined;

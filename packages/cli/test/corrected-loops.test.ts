@@ -1,0 +1,145 @@
+// Which accounts a loop pays after an operator has corrected its list with the default options (spec 13 §9.7).
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { run } from '@grevy/test-support/processes/run-in-process';
+import { deployed, send } from '@grevy/test-support/rest/rest-calls';
+import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+let server;
+beforeAll(async () => {
+  server = await startEmbeddedApi({ partitionCount: 1 });
+});
+afterAll(() => server.stop());
+
+const post = async (path, body) => (await send(server, 'POST', path, { body })).body;
+const grevy = (...words: string[]) =>
+  run('grevy', words, { env: { ZEEBE_REST_ADDRESS: `http://${server.restAddress}` } });
+const [A, B, C, D] = ['A', 'B', 'C', 'D'].map((iban, index) => ({ iban, phone: `030 ${index}` }));
+const list = (...items: object[]) => ['--variables', JSON.stringify({ items })];
+const reformatted = (row) => ({ ...row, phone: row.phone.replace('030', '+49 30') });
+let count = 0;
+
+/** Starts a sequential loop that has paid A, and whose job for B has failed. */
+async function failedAtB(platform: string, account = 'item.iban') {
+  const type = `pay${++count}`;
+  const loop = 'loop.inputCollection="=items" loop.inputElement=item loop.sequential=true';
+  const task = `pay: serviceTask type=${type} ${loop} in.to="=${account}"`;
+  await deployed(
+    server,
+    modelToXml(`process ${type} platform=${platform}\n start: startEvent\n ${task}\n f: start -> pay`),
+  );
+  const variables = { items: [A, B, C], customer: { iban: 'B' } };
+  const { processInstanceKey: key } = await post('/process-instances', {
+    processDefinitionId: type,
+    variables,
+  });
+  const paid: string[] = [];
+  const work = async (outcome = 'completion', body = {}) => {
+    const { jobs } = await post('/jobs/activation', {
+      type,
+      timeout: 600_000,
+      maxJobsToActivate: 1,
+      requestTimeout: -1,
+    });
+    for (const job of jobs) await post(`/jobs/${job.jobKey}/${outcome}`, body);
+    if (outcome === 'completion') paid.push(...jobs.map((job) => job.variables.to));
+    return jobs.length > 0;
+  };
+  await work();
+  await work('failure', { retries: 0 });
+  const incidents = async () =>
+    (await post('/incidents/search', { filter: { processInstanceKey: key, state: 'ACTIVE' } })).items;
+  await expect.poll(incidents).toHaveLength(1);
+  const [incident] = await incidents();
+  const finish = async () => {
+    while (await work());
+    return paid.join(' ');
+  };
+  const retryAndFinish = async () => {
+    expect((await grevy('retry', key)).exitCode).toBe(0);
+    return finish();
+  };
+  return { key, incident, incidents, finish, retryAndFinish };
+}
+
+describe.each(['8.3.0', '8.9.0'])('a loop of %s', (platform) => {
+  const options = platform === '8.9.0' ? {} : { tags: 'long' };
+
+  it('pays the new account of a row that it had not reached', options, async () => {
+    const { key, retryAndFinish } = await failedAtB(platform);
+    expect(await grevy('set-variables', key, '--set', 'items[3].iban=NEW')).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^Updated/),
+    });
+    expect(await retryAndFinish()).toBe('A B NEW');
+  });
+
+  it.each([
+    ['reformatted and in another order', 'item.iban', [[C, B, A].map(reformatted)]],
+    ['reformatted and without A', 'item.iban', [[B, C].map(reformatted)]],
+    ['in another order, which the step reads by position', 'items[loopCounter].iban', [[B, A, C]]],
+    [
+      'in another order twice',
+      'item.iban',
+      [
+        [A, C, B],
+        [B, A, C],
+      ],
+    ],
+    ['with a new row', 'item.iban', [[A, B, C, D]]],
+  ])('rejects a list that is pasted %s', { tags: 'long' }, async (_, account, lists) => {
+    const { key, retryAndFinish } = await failedAtB(platform, account);
+    for (const items of lists) {
+      for (const command of ['retry', 'set-variables']) {
+        const { exitCode, stderr } = await grevy(command, key, ...list(...items));
+        expect([exitCode, stderr]).toEqual([1, expect.stringContaining("--set 'items[2].FIELD=VALUE'")]);
+      }
+    }
+    expect(await retryAndFinish()).toBe('A B C');
+  });
+
+  it('takes a pasted list that differs in one row', options, async () => {
+    const { key, finish } = await failedAtB(platform);
+    expect((await grevy('retry', key, ...list(A, { iban: 'NEW', phone: 'new' }, C))).exitCode).toBe(0);
+    expect(await finish()).toBe('A NEW C');
+  });
+});
+
+it('keeps the stored row with --no-refresh-copies, and says so', async () => {
+  const { key, retryAndFinish } = await failedAtB('8.9.0');
+  const { stdout } = await grevy('set-variables', key, '--set', 'items[3].iban=NEW', '--no-refresh-copies');
+  expect(stdout).toMatch(
+    /^The loop 'pay' keeps the old values of the items that it has read from 'items'.\nUpdated/,
+  );
+  expect(await retryAndFinish()).toBe('A B C');
+});
+
+it('writes a forced list as it is, with a warning', async () => {
+  const { key, retryAndFinish } = await failedAtB('8.9.0');
+  const { exitCode, stdout } = await grevy('set-variables', key, ...list(A, B, D, C), '--force');
+  expect([exitCode, stdout]).toEqual([0, expect.stringContaining('may not process each row exactly once')]);
+  expect(await retryAndFinish()).toBe('A B C');
+});
+
+it('creates no second field for a name in another case', async () => {
+  const { key, incidents } = await failedAtB('8.9.0', 'customer.iban');
+  const { exitCode, stderr } = await grevy('retry', key, '--set', 'customer.IBAN=NEW');
+  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("write 'customer.iban'")]);
+  expect(await incidents()).toHaveLength(1);
+});
+
+it('changes the row of an item whose scope the edit names, as the monitor does', async () => {
+  const { incident, retryAndFinish } = await failedAtB('8.9.0', 'items[loopCounter].iban');
+  const scopeKey = incident.elementInstanceKey;
+  const edits = [{ path: 'item.iban', value: 'NEW', expected: 'B', scopeKey }];
+  const { changes } = await post(`/grevy/element-instances/${scopeKey}/variable-edits`, { edits });
+  expect(changes.map(({ path }) => path)).toContain('items[2].iban');
+  expect(await retryAndFinish()).toBe('A NEW C');
+});
+
+it.each(['jobKey', 'incidentKey'])('skips the failed row with end-job and its %s', async (name) => {
+  const { incident, incidents, finish } = await failedAtB('8.9.0');
+  expect((await grevy('end-job', incident[name])).stdout).toBe(`Completed job ${incident.jobKey}\n`);
+  expect(await finish()).toBe('A C');
+  await expect.poll(incidents).toEqual([]);
+});

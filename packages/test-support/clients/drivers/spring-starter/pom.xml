@@ -1,0 +1,52 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- A Spring Boot application with any generation of Camunda's starter, which the properties starter.* choose. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>io.grevy.test</groupId>
+  <artifactId>spring-starter</artifactId>
+  <version>1</version>
+  <properties>
+    <starter.artifact>camunda-spring-boot-starter</starter.artifact>
+    <starter.version>8.8.14</starter.version>
+    <driver.directory>target</driver.directory>
+    <maven.compiler.release>25</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+  </properties>
+  <dependencies>
+    <dependency>
+      <groupId>io.camunda</groupId>
+      <artifactId>${starter.artifact}</artifactId>
+      <version>${starter.version}</version>
+    </dependency>
+  </dependencies>
+  <build>
+    <directory>${driver.directory}</directory>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+      </plugin>
+    </plugins>
+  </build>
+  <profiles>
+    <!-- The starter 8.5 brings Spring 6.1, which runs on Java 25 but cannot read its class files. -->
+    <profile>
+      <id>starter-8.5</id>
+      <activation>
+        <property>
+          <name>starter.version</name>
+          <value>8.5.14</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.compiler.release>21</maven.compiler.release>
+      </properties>
+    </profile>
+  </profiles>
+</project>
