@@ -23,7 +23,7 @@ export function releaseFolder(services, release) {
   return folder;
 }
 
-export function randomClaim(country = 'DE') {
+export function randomClaim(country = 'DE', itemCount = randomInt(1, 4)) {
   const { name, city } = randomCustomer();
   const iban = `DE${randomInt(1e10, 1e11)}${randomInt(1e8, 1e9)}`;
   const item = () => ({ description: randomCustomer().name, category: 'furniture', amount: randomAmount() });
@@ -32,7 +32,7 @@ export function randomClaim(country = 'DE') {
     policyNo: `P-${randomInt(1e9)}`,
     customer: { name, email: `${city}@example.com`, iban, country },
     cause: ['water', 'fire', 'burglary', 'storm'][randomInt(4)],
-    items: Array.from({ length: randomInt(1, 4) }, item),
+    items: Array.from({ length: itemCount }, item),
   };
 }
 
@@ -40,7 +40,22 @@ export function randomClaim(country = 'DE') {
 export function stepsOf(installation) {
   const { application } = installation;
   const request = (...call) => insist(() => installation.request(...call));
+  /** A search does not wait for a message that crosses partitions, and under load it does not wait for the history at all. */
+  const untilFound = async (username, kind, filter) => {
+    for (;;) {
+      const [found] = (await request(username, `/${kind}/search`, { filter })).items;
+      if (found !== undefined) return found;
+      await sleep(500);
+    }
+  };
   return {
+    untilPassed: ({ processInstanceKey }, elementId) =>
+      untilFound('admin', 'element-instances', {
+        processInstanceKey: String(processInstanceKey),
+        elementId,
+        state: 'COMPLETED',
+      }),
+
     report: (claim) =>
       request('sam', '/process-instances', {
         processDefinitionId: 'claim',
@@ -75,17 +90,19 @@ export function stepsOf(installation) {
 
     async decide({ processInstanceKey }, decision) {
       const filter = { processInstanceKey: String(processInstanceKey) };
-      const findTask = async () => (await request('sen', '/user-tasks/search', { filter })).items[0];
-      let task;
-      // Under load, a search does not wait for the history.
-      while ((task = await findTask()) === undefined) await sleep(500);
-      const { userTaskKey } = task;
+      const { userTaskKey } = await untilFound('sen', 'user-tasks', filter);
       await request('sen', `/user-tasks/${userTaskKey}/assignment`, {
         assignee: 'sen',
         allowOverride: false,
       });
       if (decision)
         await request('sen', `/user-tasks/${userTaskKey}/completion`, { variables: { decision } });
+    },
+
+    async correctPayout({ incidentKey, processInstanceKey }) {
+      const payout = randomInt(1, 1_000_000);
+      await request('oli', `/grevy/incidents/${incidentKey}/correction`, { variables: { payout } });
+      await untilFound('admin', 'variables', { processInstanceKey, name: 'payout', value: String(payout) });
     },
   };
 }

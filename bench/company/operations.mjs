@@ -26,10 +26,13 @@ const command = (username, argsOf, exitCodes) => ({
   perform: (installation, samples) => installation.command(username, argsOf(samples), exitCodes),
 });
 
-/** The work includes the jobs that follow, and the history of it all. */
+/**
+ * The work includes the jobs that follow, and the history of it all. Each kind of work therefore waits until a search shows its
+ * effect. Otherwise, timing would decide whether that history is counted for this operation, for the next one or for none.
+ */
 const work = (perform) => ({
-  async perform(installation) {
-    await perform(stepsOf(installation));
+  async perform(installation, samples) {
+    await perform(stepsOf(installation), samples);
     await untilJobsAreDone(installation);
   },
 });
@@ -75,18 +78,21 @@ export const OPERATIONS = {
       ],
     ],
   ),
-  'A start with its jobs': work(({ report }) => report(randomClaim())),
-  'A message with a document': work(async ({ startAt, sendReceipts }) => {
+  // Each item is assessed by a process of its own, so the number of items is the same in all measurements.
+  'A start with its jobs': work(async ({ report, untilPassed }) =>
+    untilPassed(await report(randomClaim('DE', 2)), 'screen'),
+  ),
+  'A message with a document': work(async ({ startAt, sendReceipts, untilPassed }) => {
     const claim = randomClaim();
-    await startAt('await-docs', claim);
+    const instance = await startAt('await-docs', claim);
     await sendReceipts(claim);
+    await untilPassed(instance, 'await-docs');
   }),
-  'A decision with its payment': work(async ({ startAt, decide }) => decide(await startAt('decide'), 'pay')),
-  'A correction': page('oli', ({ incident: { incidentKey } }) => [
-    [
-      `/grevy/incidents/${incidentKey}/correction`,
-      { variables: { payout: Math.ceil(Math.random() * 1_000) } },
-    ],
-  ]),
+  'A decision with its payment': work(async ({ startAt, decide, untilPassed }) => {
+    const instance = await startAt('decide');
+    await decide(instance, 'pay');
+    await untilPassed(instance, 'paid');
+  }),
+  'A correction': work(({ correctPayout }, { incident }) => correctPayout(incident)),
   'A backup': { ...command('admin', () => ['backup', 'create']), isOnce: true, readsEverything: true },
 };
