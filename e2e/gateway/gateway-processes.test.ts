@@ -100,6 +100,13 @@ describe.each([
       await expect.poll(() => management.metric('grpc_server_handled_total', labels)).toBe(expected);
     });
 
+    it("runs the Prometheus client's own monitors of the event loop in no process", async () => {
+      const { text } = await management.get('/actuator/prometheus');
+
+      expect(text).toContain('nodejs_eventloop_lag_p99_seconds');
+      expect(text).not.toContain('nodejs_eventloop_utilization');
+    });
+
     it('changes the level of the log while it runs', async () => {
       const failing = () =>
         client(1).cancelProcessInstance({ processInstanceKey: UNKNOWN_KEY }).catch(String);

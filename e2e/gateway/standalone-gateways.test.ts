@@ -2,6 +2,7 @@
 import { status } from '@grpc/grpc-js';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { download, expectContent, uploaded } from '@grevy/test-support/rest/document-calls';
+import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { Browser } from '@grevy/test-support/server/configured-api';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
@@ -114,6 +115,13 @@ describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three broke
     await Promise.all((gateways ?? []).map((gateway) => gateway.stop()));
     await cluster?.destroy();
   }, 60_000);
+
+  test('a gateway serves the metrics of its process', async () => {
+    const management = new ManagementCalls(gateways[0].managementAddress);
+
+    expect(await management.metric('process_resident_memory_bytes')).toBeGreaterThan(0);
+    expect(await management.metric('nodejs_eventloop_lag_p99_seconds')).toBeDefined();
+  });
 
   test('given a poll at one gateway, when the leaders change and an instance is created at the other, then it gets the job', async () => {
     const [first, second] = clients;

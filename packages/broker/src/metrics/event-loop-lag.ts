@@ -36,6 +36,8 @@ export function measureEventLoopLag(registry: Registry): void {
       name,
       help: `Lag of the event loop since the last scrape (${statistic}).`,
       registers: [registry],
+      // A sum over the gateway processes would raise an alert although none of them is busy.
+      aggregator: 'max',
       collect() {
         gauge.set(histogram.count === 0 ? 0 : valueOf(histogram));
         // The last metric resets the histogram, because a registry collects its metrics in the order of their registration.

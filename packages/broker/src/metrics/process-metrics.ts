@@ -8,7 +8,7 @@ const NEVER_MS = 2 ** 31 - 1;
 let registry: Registry | undefined;
 
 /**
- * Returns the registry that all brokers of the process share. The observers of the event loop and the garbage collector cannot be
+ * Returns the registry that all brokers and gateways of the process share. The observers of the event loop and the garbage collector cannot be
  * stopped, so a registry per broker would keep every broker in memory.
  */
 export function processMetrics(): Registry {

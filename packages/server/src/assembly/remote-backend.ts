@@ -1,4 +1,5 @@
 /** The backend of a standalone gateway: the brokers of a cluster, which run elsewhere. */
+import { processMetrics } from '@grevy/broker/process-metrics';
 import { joinAsGateway, type GatewayMembership } from '@grevy/cluster/gateway';
 import type { ManagedBroker } from '@grevy/management';
 import type { ClusterTopology } from '@grevy/protocol';
@@ -37,6 +38,7 @@ export class RemoteBackend implements ServedBackend {
       this.#membership && new CoordinatedRefusedRecords(brokersOfCluster(this.#membership.requests)),
   };
 
+  readonly #process = processMetrics();
   readonly #registry = new Registry();
   #membership: GatewayMembership | undefined;
   #gateway: RunningGateways | undefined;
@@ -131,9 +133,9 @@ export class RemoteBackend implements ServedBackend {
 
   /** Returns the metrics of all gateway processes as Prometheus text. */
   async #metrics(): Promise<string> {
-    const own = await this.#registry.getMetricsAsJSON();
+    const own = await Promise.all([this.#process, this.#registry].map((each) => each.getMetricsAsJSON()));
     const others = (await this.#gateway?.metrics()) ?? [];
-    return Registry.aggregate([own, ...others]).metrics();
+    return Registry.aggregate([...own, ...others]).metrics();
   }
 }
 

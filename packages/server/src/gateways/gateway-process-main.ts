@@ -4,12 +4,12 @@
  */
 import { Socket } from 'node:net';
 import { cloneable } from '@grevy/broker/broker-logger';
+import { processMetrics } from '@grevy/broker/process-metrics';
 import { RemoteBus, startGateway, type GatewayHandle, type Logger } from '@grevy/gateway';
 import { createReaderThread } from '@grevy/gateway/reader-thread';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { collectDefaultMetrics, Registry } from '@prometheus-io/client';
 import { WORKERS_PERIOD_MS } from '../limits.js';
 import { GatewayMetrics, registerGatewayLoad } from '../metrics/gateway-metrics.js';
 import {
@@ -24,7 +24,7 @@ import { pipeChannel } from './pipe-channel.js';
 import { RemoteResourceHistory } from './remote-resource-history.js';
 
 class GatewayProcessMain {
-  readonly #registry = new Registry();
+  readonly #registry = processMetrics();
   readonly #bus = new RemoteBus(
     pipeChannel(new Socket({ fd: BUS_DESCRIPTOR, readable: true, writable: true })),
     SYSTEM_RUNTIME,
@@ -65,7 +65,6 @@ class GatewayProcessMain {
   async #start(start: GatewayStart): Promise<void> {
     const { tls, tlsFiles, ...where } = start;
     try {
-      collectDefaultMetrics({ register: this.#registry });
       this.#gateway = await startGateway({
         ...where,
         ...(tls === undefined ? {} : { tls }),
