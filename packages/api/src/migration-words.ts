@@ -199,6 +199,8 @@ export function formatTokenConflict(conflict: TokenConflict): string {
       );
     case 'NEW_COMPENSATION':
       return `'${elementId}' may have completed already, and the target's new handler '${otherElementId}' would not compensate that work.`;
+    case 'MOVED_COMPENSATION':
+      return `'${elementId}' has completed, and '${otherElementId}' would not compensate it, because the target has it in another scope.`;
     case 'TOO_LARGE':
       return `Not everything was checked, because '${elementId}' has too many parallel branches, loops or findings.`;
     default:
@@ -208,7 +210,7 @@ export function formatTokenConflict(conflict: TokenConflict): string {
 
 /** Whether the conflict is about a completed activity. Waiting for the instance to move on does not resolve such a conflict. */
 export function isOfCompensation({ kind }: TokenConflict): boolean {
-  return kind === 'LOST_COMPENSATION' || kind === 'NEW_COMPENSATION';
+  return kind === 'LOST_COMPENSATION' || kind === 'MOVED_COMPENSATION' || kind === 'NEW_COMPENSATION';
 }
 
 export const TOKEN_CONFLICT_ADVICE =

@@ -179,6 +179,30 @@ it('rejects the loss of a compensation, and suggests the mapping that keeps it',
   expect(await finish('port', key)).toEqual(['free', 'ship']);
 });
 
+it('rejects a completed step that the target has moved out of the reach of its throw event', async () => {
+  const wrapped = `process wrapped
+    start: startEvent
+    booking: subProcess {
+      begin: startEvent
+      reserve: serviceTask type=wrapped
+      inner: begin -> reserve
+      free: serviceTask type=wrapped forCompensation=true
+      old: boundaryEvent attachedTo=reserve compensatedBy=free
+    }
+    ship: serviceTask type=wrapped
+    undo: intermediateThrowEvent compensate=booking
+    first: start -> booking
+    second: booking -> ship
+    last: ship -> undo`;
+  const key = await release('wrapped', undoable('wrapped', 'old'), wrapped);
+  await work('wrapped');
+
+  const { exitCode, stdout } = await grevy(`migrate ${key}`);
+
+  expect([exitCode, stdout]).toEqual([1, expect.stringContaining("'undo' would not compensate it")]);
+  await succeeds('dev', `migrate ${key} --accept moved-compensation:reserve:undo`);
+});
+
 it('reports a handler that is new on a completed step, which only --strict rejects', async () => {
   const key = await release('added', undoable('added'), undoable('added', 'new'));
   await succeeds('dev', `migrate ${key} --strict --dry-run`);

@@ -12,6 +12,7 @@ const IS_HARMFUL: Readonly<Record<Conflict['kind'], boolean>> = {
   TOO_LARGE: true,
   LOST_COMPENSATION: true,
   NEW_COMPENSATION: false,
+  MOVED_COMPENSATION: true,
 };
 
 /**

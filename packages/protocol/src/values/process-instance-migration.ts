@@ -134,6 +134,7 @@ export const TOKEN_CONFLICTS = [
   'TOO_LARGE',
   'LOST_COMPENSATION',
   'NEW_COMPENSATION',
+  'MOVED_COMPENSATION',
 ] as const;
 
 /** Reports a conflict between an instance's tokens and the new definition. All element IDs refer to the new definition. */
@@ -148,7 +149,7 @@ export const tokenConflict = object((field) => ({
   /**
    * For a join that can never fire: the last element of the branch that will get no token. For two tokens that will never be
    * joined: the element that has the second token. For a lost compensation: its boundary event in the old definition. For a new
-   * one: its handler.
+   * one: its handler. For a moved one: the throw event that would miss it.
    */
   otherElementId: field.identifier(''),
   /**

@@ -12,6 +12,7 @@ import { TOKEN_CONFLICT_REPORT } from '../../../limits.js';
 import type { ElementPlan } from '../element-plan.js';
 import { type Migration, targetIdOf } from '../migration.js';
 import { lostCompensationsOf, newCompensationsOf } from './compensation-conflicts.js';
+import { movedCompensationsOf } from './moved-compensations.js';
 import { isInFlow, type ScopeTokens, scopeTokensOf, waitsAtJoin } from './scope-tokens.js';
 import { type Progress, stepProgress } from './step-progress.js';
 import { starvedFlows } from './stuck-joins.js';
@@ -32,7 +33,9 @@ export function tokenConflictsOf(
   elements: readonly ElementPlan[],
 ): readonly TokenConflictValue[] {
   const [source, target] = [tokenGraphOf(migration.source), tokenGraphOf(migration.target)];
-  const lost = migration.reportsCompensations ? lostCompensationsOf(migration, elements) : [];
+  const lost = migration.reportsCompensations
+    ? [...lostCompensationsOf(migration, elements), ...movedCompensationsOf(migration, elements)]
+    : [];
   if (source === undefined || target === undefined)
     return withinLimit(migration, [tooLarge(migration), ...lost]);
   const scopes = scopeTokensOf(elements, source, target);
