@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { EngineDriver } from '@grevy/test-support/engine/engine-driver';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { replayedState } from '@grevy/test-support/engine/replay';
+import { modify } from '@grevy/test-support/transcripts/modify-step';
 
 function start(model: string, limits: object) {
   const driver = new EngineDriver({ limits });
@@ -94,5 +95,33 @@ test('an interrupting event sub-process that a client has started runs again if 
   });
 
   expect(['changed', 'raise', 'p'].map((id) => completions(driver, id))).toEqual([1, 2, 1]);
+  expect(replayedState(driver).tables.dump()).toEqual(driver.state.tables.dump());
+});
+
+test('a modification lets a scope complete whose interruption has cut off another event sub-process', () => {
+  const { driver, set } = start(
+    `process p
+      start: startEvent
+      wait: serviceTask type=wait
+      end: endEvent
+      f1: start -> wait
+      f2: wait -> end
+      note: subProcess triggeredByEvent=true {
+        noted: startEvent interrupting=false condition="=paid"
+      }
+      stop: subProcess triggeredByEvent=true {
+        stopped: startEvent interrupting=true condition="=paid"
+        clean: serviceTask type=clean
+        f3: stopped -> clean
+      }`,
+    {},
+  );
+  set('{"paid":true}');
+  const keyOf = (id: string) =>
+    [...driver.state.elementInstances.entries()].find(([, { value }]) => value.elementId === id)[0];
+
+  modify(driver, ['p', '+end', '-stop'], keyOf);
+
+  expect(['note', 'p'].map((id) => completions(driver, id))).toEqual([0, 1]);
   expect(replayedState(driver).tables.dump()).toEqual(driver.state.tables.dump());
 });

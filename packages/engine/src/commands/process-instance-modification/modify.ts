@@ -42,7 +42,7 @@ import type { CommandHandler } from '../handler.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
 import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
-import { dropReplacedInterruptions, dropUntakenTriggers } from './pending-triggers.js';
+import { dropCutOffTriggers, dropReplacedInterruptions, dropUntakenTriggers } from './pending-triggers.js';
 import { type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
 import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-starts.js';
 import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './terminate-instructions.js';
@@ -210,6 +210,7 @@ export function applyModification(
     processing.state.instanceOf(elementInstanceKey),
   );
   const instructions = activations.map(({ instruction }) => instruction);
+  dropCutOffTriggers(root, scopeKeys);
   dropReplacedInterruptions(root, scopeKeys, instructions, terminated);
   const scopesLeft = terminateInstances(
     processing,

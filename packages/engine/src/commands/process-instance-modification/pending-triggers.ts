@@ -1,4 +1,4 @@
-/** Drops the triggers of event sub-processes that a modification replaces or terminates before they have started (spec 31 §5.1). */
+/** Drops the triggers of event sub-processes that will not start because of a modification or an interruption (spec 31 §5.1). */
 import type { ActivateInstruction, Key } from '@grevy/protocol';
 import { writeTriggered } from '../../behaviours/events/event-triggers.js';
 import type { ElementContext } from '../../elements/element.js';
@@ -31,6 +31,24 @@ export function dropReplacedInterruptions(
       ({ targetElementId }) => targetElementId === handler.startEvent.id,
     );
     if (trigger !== undefined) writeTriggered(contextOfInstance(root, scope), trigger);
+  }
+}
+
+/**
+ * Drops the triggers of the event sub-processes that an interruption has cut off, if a modification lets their scope go on. Nothing
+ * would take these triggers, and a conditional one would keep the scope from ever completing.
+ */
+export function dropCutOffTriggers(root: ElementContext, scopeKeys: ReadonlySet<Key>): void {
+  for (const scopeKey of scopeKeys) {
+    const scope = root.processing.state.instanceOf(scopeKey);
+    if (scope.interruptingElementId === '') continue;
+    for (const trigger of scope.eventScope.triggers) {
+      const event = root.process.elementsById.get(trigger.targetElementId);
+      if (event?.elementType !== 'START_EVENT' || event.flowScope.elementType !== 'EVENT_SUB_PROCESS')
+        continue;
+      if (event.flowScope.id !== scope.interruptingElementId)
+        writeTriggered(contextOfInstance(root, scope), trigger);
+    }
   }
 }
 
