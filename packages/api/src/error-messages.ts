@@ -74,8 +74,17 @@ const PLAIN_NAME = new RegExp(
 );
 /** Matches a status code whose response body is a single JSON string. */
 const WHOLE_RESPONSE = /(?<=\b[3-5]\d\d[ a-z]*: ")[^"{]*(?="$)/i;
-/** Matches a word, together with the label before it if the word is a short error code, as in `code 51`. */
-const WORD = /(\b(?:code|errno|state|status)[ :=]{1,3}["']?[a-z_]*\d{1,5}(?![\w-]|[.,:/]\d))|\w+(?:-\w+)*/gi;
+/** The forms of a short error code, which has a label as in `code 51`, or a usual prefix as in `ORA-00060`. */
+const ERROR_CODES = [
+  /(?:code|errno|state|status)[ :=]{1,3}["']?[a-z_]*\d{1,5}/,
+  /sqlstate[ :=[]{1,3}\w{5}/,
+  /(?:e|(?:err|error|ora|pls|sql|tns)[ _-]?)\d{1,5}/,
+];
+/** Matches a word. The group matches only if the word is an error code, and includes its label. */
+const WORD = new RegExp(
+  `(\\b(?:${ERROR_CODES.map(({ source }) => source).join('|')})(?![\\w-]|[.,:/]\\d))|\\w+(?:-\\w+)*`,
+  'gi',
+);
 
 /**
  * The patterns for the parts of a message that vary between incidents, each with its placeholder. They are applied in this order.

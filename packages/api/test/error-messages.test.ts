@@ -133,6 +133,13 @@ describe('in case of doubt, causes stay apart', () => {
     ['The bank said "card expired"', 'The bank said "card stolen"'],
     ['Declined with code 51', 'Declined with code 54'],
     ['Declined (error code: E12)', 'Declined (error code: E13)'],
+    ['error E101', 'error E102'],
+    ['E101: the payment has failed', 'E102: the payment has failed'],
+    ['Error 1062 in the database', 'Error 1213 in the database'],
+    ['SQLSTATE 23505', 'SQLSTATE 40001'],
+    ['SQLSTATE[42P01]', 'SQLSTATE[42P07]'],
+    ['ORA-00001', 'ORA-00060'],
+    ['The bank responds with ERR-4001', 'The bank responds with ERR_4002'],
   ])('for %j and %j', (one, other) => {
     expect(causeOf(one)).not.toBe(causeOf(other));
   });
