@@ -119,9 +119,23 @@ it('no words select nothing that is to be changed', () => {
   expect(() => selectionOf(['', ' '], INSTANCE_TERMS)).toThrow('process:* stands for all');
 });
 
-it.each(['var.a=1', 'var.a=true', 'var.a="1"', 'var.a=""', 'A-1'])('%s selects what it lists', (term) => {
-  expect(selectionOf([term], INSTANCE_TERMS)).toEqual(filterOf([term], INSTANCE_TERMS));
+it.each([
+  ['state=active', 'state:active', 'var.state=active'],
+  ['version>2', 'version:>2', 'var.version>2'],
+  ['error=not found', 'error:"not found"', 'var.error=not found'],
+])('a change rejects %s, which may be a term or a variable', (typed, ofTerm, ofVariable) => {
+  expect(() => selectionOf(['process:order', typed], INSTANCE_TERMS)).toThrow(
+    `${ofTerm} for the search term, or ${ofVariable}`,
+  );
+  for (const meant of [ofTerm, ofVariable]) expect(() => selectionOf([meant], INSTANCE_TERMS)).not.toThrow();
 });
+
+it.each(['var.a=1', 'total>5', 'tenant=acme', 'var.a=true', 'var.a="1"', 'var.a=""', 'A-1'])(
+  '%s selects what it lists',
+  (term) => {
+    expect(selectionOf([term], INSTANCE_TERMS)).toEqual(filterOf([term], INSTANCE_TERMS));
+  },
+);
 
 it.each(['', ' ', 'var.a=', 'var.a!=', 'var.a.b!=,', 'businessId:', 'error:" "'])(
   'a change rejects the empty term "%s"',

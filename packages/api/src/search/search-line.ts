@@ -73,8 +73,14 @@ export function selectionOf(words: readonly string[], terms: Terms): Filter {
   if (words.some((word) => word.trim() === '')) {
     throw new SearchError('One of the search terms is empty; give it a value, or leave it out');
   }
+  const typed = words.flatMap((word) => termsOf(word, terms));
+  const ambiguous = typed.find(({ comparison }) => comparison !== undefined);
+  if (ambiguous?.comparison !== undefined && terms.variable !== undefined)
+    throw new SearchError(
+      `${ambiguous.comparison} is ambiguous; write ${lineOf([ambiguous])} for the search term, or ${VARIABLE_PREFIX}${ambiguous.comparison} for the variable`,
+    );
   const filter = filterOf(words, terms);
-  for (const { name, operator = ':', value } of words.flatMap((word) => termsOf(word, terms))) {
+  for (const { name, operator = ':', value } of typed) {
     if (definitionOf(name, terms)?.isOnlyForLists === true)
       throw new SearchError(`${name}: cannot select what is changed; list the matches, and name their keys`);
     if (valuesOf(value).length === 0)

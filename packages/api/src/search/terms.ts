@@ -15,6 +15,8 @@ export interface Term {
   readonly value: string;
   /** The operator of a variable term, or undefined if none was typed. */
   readonly operator?: Operator;
+  /** The typed text, if it is a comparison such as `state=active`, which could also mean a variable of that name. */
+  readonly comparison?: string;
 }
 
 export interface TermDefinition {
@@ -141,7 +143,7 @@ function comparisonOf(text: string, terms: Terms): Term {
   const [, name = text, operator, value = ''] = COMPARISON.exec(text) ?? [];
   const definition = definitionOf(name, terms);
   if (definition !== undefined && definition.isCommonVariable !== true) {
-    return namedTerm(name, operator === '=' ? value : `${operator ?? ''}${value}`);
+    return { ...namedTerm(name, operator === '=' ? value : `${operator ?? ''}${value}`), comparison: text };
   }
   return {
     name: name.startsWith(VARIABLE_PREFIX) ? name : VARIABLE_PREFIX + name,
