@@ -121,6 +121,30 @@ it('writes a forced list as it is, with a warning', async () => {
   expect(await retryAndFinish()).toBe('A B C');
 });
 
+it('recommends a path that works with the same key if it rejects the list of an inner loop', async () => {
+  await deployed(
+    server,
+    modelToXml(`process nested
+      start: startEvent
+      each: subProcess loop.inputCollection="=orders" loop.inputElement=order {
+        begin: startEvent
+        pay: serviceTask type=nested loop.inputCollection="=order.lines" loop.inputElement=line
+        f2: begin -> pay
+      }
+      f1: start -> each`),
+  );
+  const variables = { orders: [{ lines: [A, B] }] };
+  const { processInstanceKey: key } = await post('/process-instances', {
+    processDefinitionId: 'nested',
+    variables,
+  });
+
+  const { stderr } = await grevy('set-variables', key, '--set', `orders[1].lines=${JSON.stringify([B, A])}`);
+
+  expect(stderr).toContain("as in --set 'orders[1].lines[2].FIELD=VALUE'");
+  expect((await grevy('set-variables', key, '--set', 'orders[1].lines[2].iban=NEW')).exitCode).toBe(0);
+});
+
 it('creates no second field for a name in another case', async () => {
   const { key, incidents } = await failedAtB('8.9.0', 'customer.iban');
   const { exitCode, stderr } = await grevy('retry', key, '--set', 'customer.IBAN=NEW');

@@ -159,7 +159,9 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
 }
 
 function explainLoopFault({ stepId, name, problem, list }: LoopFault, syntax?: OptionSyntax): string {
-  const rule = `While the loop '${stepId}' runs, ${list === undefined ? 'its list' : `'${list}'`} must keep its length and its order`;
+  // With SELECTION, the changed value may be one by which the input collection filters, and need not be a list.
+  const subject = list === undefined || problem === 'SELECTION' ? 'its list' : `'${list}'`;
+  const rule = `While the loop '${stepId}' runs, ${subject} must keep its length and its order`;
   const edit = (path: string) => syntax?.set?.(path) ?? path;
   const byPath = `Edit a row by its path, as in ${edit(`${list ?? 'LIST'}[2].FIELD`)}`;
   const byItem = `Edit a running item itself, as in ${edit(`${name}.FIELD`)}`;
@@ -170,7 +172,7 @@ function explainLoopFault({ stepId, name, problem, list }: LoopFault, syntax?: O
     case 'ORDER':
       return `${rule}, but the change replaces more than one row, so rows may have moved. A masked value that you give counts as changed, even if it is the stored one. ${byPath}`;
     case 'SELECTION':
-      return `${rule}, but its input collection might then have other rows or another order. Edit one row at a time, and no field that selects or sorts the rows. ${skip}`;
+      return `${rule}, but the change of '${list}' might give it other rows or another order. Edit one row at a time, and no field that selects or sorts the rows. ${skip}`;
     case 'UNMATCHED':
       return `'${list}' has changed since the loop '${stepId}' began, so the item of an edited row cannot be found. ${byItem}`;
     case 'OUTPUT':

@@ -73,3 +73,10 @@ it('sends a person who may not modify the instance to an operator', () => {
   );
   for (const text of [...obstacles, ...kept]) expect(text).toMatch(/ask an operator to restart [\w ]+$/i);
 });
+
+it('does not call the value by which a loop selects its rows a list', () => {
+  const fault = { kind: 'KEPT_LOOP_ITEM', stepId: 'e', name: 'item', problem: 'SELECTION', list: 'skipped' };
+  expect(formatCorrectionReason(fault)).toContain(
+    "its list must keep its length and its order, but the change of 'skipped' might give it other rows",
+  );
+});

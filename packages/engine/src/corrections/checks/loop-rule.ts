@@ -8,10 +8,11 @@ import type { JsonTree } from '@grevy/protocol/json-tree';
 import { formatVariablePath, type VariablePath } from '@grevy/protocol/variable-path';
 import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
 import { areEqual } from '../edited-values.js';
-import { repeatsActivation } from '../failed-step.js';
+import { repeatsActivation, scopesAround } from '../failed-step.js';
 import { linksOfExpression, linksOfSource, overlap, type Part, WHOLE } from '../links.js';
 import { type Body, keepsPositions } from '../loops/loop-rows.js';
 import { expressionTextsOf, linksOfNode, nodesBelow } from '../model-reads.js';
+import { originsOf } from '../origins.js';
 import { treeOf } from '../parsed-variables.js';
 import type { ChangePlan } from '../plan/change-plan.js';
 import type { ChangedLoop } from '../plan/changed-loop.js';
@@ -49,9 +50,23 @@ export function findLoopFault(plan: ChangePlan): LoopFault | undefined {
       sources.find(([name]) => written.has(name));
     if (problem === undefined || path === undefined) continue;
     const name = characteristics.inputElement ?? id;
-    return { kind: 'KEPT_LOOP_ITEM', stepId: id, name, problem, list: formatVariablePath(path) };
+    return {
+      kind: 'KEPT_LOOP_ITEM',
+      stepId: id,
+      name,
+      problem,
+      list: formatVariablePath(asGiven(plan, body, path)),
+    };
   }
   return undefined;
+}
+
+/** Returns the path of a loop's list within the request's own variables, because the request's scope may not see a local copy. */
+function asGiven({ request }: ChangePlan, { processing, key }: Body, list: VariablePath): VariablePath {
+  const isGiven = ([name]: VariablePath) => request.given.some((variable) => variable.name === name);
+  if (isGiven(list)) return list;
+  const origins = originsOf(scopesAround(processing, key), list);
+  return origins.find(({ path, dataSteps }) => dataSteps === 0 && isGiven(path))?.path ?? list;
 }
 
 /** Returns the changed list of a loop whose output collection has the same name, and so hides that list from the items. */
