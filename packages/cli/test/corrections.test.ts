@@ -380,10 +380,15 @@ it('says that a correction without an incident changes no variable', async () =>
   await grevy(`retry ${key}`);
   for (const line of [`retry ${key} --set total=99`, `resolve ${key} --variables {"total":99}`])
     expect(await grevy(line)).toMatchObject({
-      exitCode: 0,
+      exitCode: 1,
       stdout: 'Resolved 0 incidents.\n',
-      stderr: expect.stringMatching(/^No variable was changed.*grevy set-variables/),
+      stderr: expect.stringMatching(/No variable was changed.*grevy set-variables/),
     });
+  // A search that finds nothing names no case whose correction would be lost.
+  expect(await grevy('retry process:running --set total=99 --yes')).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringMatching(/^No variable was changed/),
+  });
   expect((await grevy(`retry ${key}`)).stderr).toBe(
     'No open incident was found among those that you may see.\n',
   );

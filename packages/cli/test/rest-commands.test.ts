@@ -275,7 +275,7 @@ describe('grevy retry', () => {
 
   it.each([
     [' --dry-run', ['This would resolve 0 incidents.', '! Jobs that are backing off would be retried too.']],
-    [' --variables {}', ['Resolved 0 incidents.', containing('! No variable was changed')]],
+    [' --variables {}', ['Resolved 0 incidents.', containing('! grevy: No variable was changed')]],
   ])('ends no backoff with%s', async (flags, output) => {
     const result = await retry(flags, {}, []);
     expect([result.output, bodiesOf(result, BACKOFFS)]).toEqual([output, []]);

@@ -4,7 +4,7 @@ import { both, type Filter, INCIDENT_TERMS } from '@grevy/api/search';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { DEFAULT_LISTED_ROWS } from '../../limits.js';
 import type { RestClient } from '../../rest/rest-client.js';
-import { UsageFailure } from '../../terminal/failure.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { isInt64, keysIn } from '../../terminal/key-argument.js';
 import { checkedSelectionOf } from '../bare-words.js';
 import { entityOf } from '../entity.js';
@@ -22,7 +22,7 @@ interface RetryOptions extends CorrectionOptions {
 /** Finding no incident is not a failure, because it also happens when a successful command is repeated. */
 const NO_INCIDENT_NOTE = 'No open incident was found among those that you may see.\n';
 const NO_CORRECTION_NOTE =
-  'No variable was changed, because no open incident was found among those that you may see. To edit variables without an incident, use "grevy set-variables".\n';
+  'No variable was changed, because no open incident was found among those that you may see. To edit variables without an incident, use "grevy set-variables".';
 
 /** Resolves every selected incident. A failed job gets one retry, without which the engine rejects the resolution. */
 export function resolve(
@@ -116,8 +116,11 @@ async function again(
     options,
   );
   if (!isNoneFound) return;
-  if (correction.changesVariables) process.stderr.write(NO_CORRECTION_NOTE);
-  else if (endedBackoffs === 0 && options.dryRun !== true && keysIn(words).length > 0)
+  const namesKeys = keysIn(words).length > 0;
+  // The named case keeps its old values, which a script must not take for a success.
+  if (correction.changesVariables && namesKeys) throw new CommandFailure(NO_CORRECTION_NOTE);
+  if (correction.changesVariables) process.stderr.write(`${NO_CORRECTION_NOTE}\n`);
+  else if (endedBackoffs === 0 && options.dryRun !== true && namesKeys)
     process.stderr.write(NO_INCIDENT_NOTE);
 }
 
