@@ -29,6 +29,16 @@ tableTest([
     'a cluster variable',
     ({ call }) => call('POST', '/cluster-variables/tenants/acme', { name: 'a', value: 1 }),
   ],
+  [
+    'a buffered message',
+    ({ call }) =>
+      call('POST', '/messages/publication', {
+        name: 'paid',
+        correlationKey: 'k',
+        timeToLive: 600_000,
+        tenantId: 'acme',
+      }),
+  ],
   ['a resource', ({ api }) => deployed(api, 'Dear customer', 'letter.txt', ROOT, 'acme')],
 ])('gives the ID of a deleted tenant with %s only to the same tenant', async (_, work) => {
   const { api, call, create } = await start();

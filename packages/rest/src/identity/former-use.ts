@@ -4,12 +4,12 @@
  */
 import type { ResourceKind } from '@grevy/api';
 import { isApiProtected } from '@grevy/gateway';
-import { type FormerUse, FULL_ACCESS, type UsernameUse } from '@grevy/protocol';
+import { type FormerUse, FULL_ACCESS, listedTenants, type UsernameUse } from '@grevy/protocol';
 import type { ReadModel } from '@grevy/read-model';
 import type { Call } from '../call.js';
 import { is } from '../conditions.js';
 
-/** What a tenant can leave behind. All else, such as jobs and variables, belongs to one of these. */
+/** What a tenant can leave behind, apart from messages. All else, such as jobs and variables, belongs to one of these. */
 const DATA_OF_TENANTS = [
   'process-definitions',
   'decision-definitions',
@@ -39,17 +39,26 @@ export async function useOfUsername(username: string, call: Call): Promise<Usern
 }
 
 export async function useOfTenantId(tenantId: string, call: Call): Promise<FormerUse> {
-  const { readModel, gateway } = call.services;
+  const { readModel, gateway, runtime } = call.services;
   if (readModel === undefined) return 'POSSIBLE';
   try {
     await call.catchUp();
-    if (!(await hasAny(DATA_OF_TENANTS, ['tenantId'], tenantId, readModel))) return 'NONE';
+    const hasData =
+      (await hasAny(DATA_OF_TENANTS, ['tenantId'], tenantId, readModel)) ||
+      (await hasMessages(tenantId, runtime.now(), readModel));
+    if (!hasData) return 'NONE';
   } catch {
     return 'POSSIBLE';
   }
   // Anonymous callers and the tokens of the mode `identity` can use a tenant ID that has never been created here.
   const { authentication } = gateway.settings;
   return isApiProtected(authentication) && authentication.mode !== 'identity' ? 'CERTAIN' : 'POSSIBLE';
+}
+
+/** A buffered message needs no process, and would bring its variables to the first instance that waits for it. */
+async function hasMessages(tenantId: string, nowMs: number, readModel: ReadModel): Promise<boolean> {
+  const access = { ...FULL_ACCESS, tenants: listedTenants([tenantId]) };
+  return (await readModel.ask('message-overview', { limit: 1, nowMs }, access)).messages.length > 0;
 }
 
 /** Whether an entity of one of these kinds has the value in one of the fields. */
