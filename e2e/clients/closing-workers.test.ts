@@ -1,4 +1,5 @@
 // However a poll or a job stream ends, each of its jobs is handled once, or is available at once with all its retries.
+import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -254,6 +255,32 @@ describe.each(['own', 'platform'])('a gateway with the %s HTTP/2', { timeout: 90
 
     expect(await closed, log).toEqual([0, null]);
     handled.push(...Array.from(log.matchAll(/Handler completed job (\d+)/g), ([, key]) => key));
+    await expectNoneLocked();
+  });
+
+  it('yields the waiting jobs of `grevy create worker` at a signal, and the running ones that the signal ends', async () => {
+    const { type, start, expectNoneLocked } = await givenJobType();
+    await start(6);
+    const worker = startProgram(
+      'grevy',
+      ['create', 'worker', type, '--handler', 'sleep 600', '--concurrency', '2'],
+      {
+        ZEEBE_ADDRESS: `grpc://127.0.0.1:${server.gatewayAddress.port}`,
+      },
+    );
+    const signalHandlers = (signal: string) => spawnSync('pkill', [`-${signal}`, '-P', String(worker.pid)]);
+    onTestFinished(() => void (signalHandlers('KILL'), worker.kill('SIGKILL')));
+    const closed = once(worker, 'close');
+    let log = '';
+    worker.stderr.on('data', (text) => (log += text));
+    await expect.poll(() => log.match(/Activated job/g), PATIENTLY).toHaveLength(2);
+
+    worker.kill('SIGINT');
+    await expectNoneLocked(2);
+    // A terminal sends Ctrl-C to the handlers too.
+    signalHandlers('INT');
+
+    expect(await closed, log).toEqual([0, null]);
     await expectNoneLocked();
   });
 

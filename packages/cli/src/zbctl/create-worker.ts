@@ -3,7 +3,7 @@ import type { ActivatedJob, JobContext } from '@grevy/client';
 import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol/job-delivery';
 import { stopSignal } from '../terminal/stop-signals.js';
 import { single } from './arguments.js';
-import { runHandler } from './job-handler-process.js';
+import { type HandlerOutcome, runHandler, wasStopped } from './job-handler-process.js';
 import { logLine } from './log-line.js';
 import { rpcErrorText } from './rpc-error-text.js';
 import { variablesProblem } from './variables.js';
@@ -77,10 +77,15 @@ export const createWorker: ZbctlCommand = {
       const pollIntervalMs = flags.number('pollInterval');
       const statistics = new WorkerStatistics(progress);
       const log = (text: string): void => progress.interrupted(() => logLine(text));
-      const handle = async (job: ActivatedJob, context: JobContext): Promise<HandledJob> => {
-        const handled = await handleJob(context, command, job, log, failedJobNote !== undefined);
+      let isStopping = false;
+      const handle = async (job: ActivatedJob, context: JobContext): Promise<void> => {
+        log(`Activated job ${job.key} with variables ${job.variables}`);
+        const outcome = await runHandler(command, job.variables);
+        // A terminal sends Ctrl-C to the handlers too, which is no failure of their jobs.
+        if (isStopping && wasStopped(outcome)) return yieldJob(job, context);
+        const handled = await reportOutcome(outcome, context, command, job, log, failedJobNote !== undefined);
         if (handled === 'failed' && failedJobNote !== undefined) log(await failedJobNote(job));
-        return handled;
+        statistics.handled(handled);
       };
       let started = 0;
       const { JobWorker } = await import('@grevy/client');
@@ -102,33 +107,37 @@ export const createWorker: ZbctlCommand = {
         handler: async (job, context) => {
           started++;
           if (maxJobs > 0 && started >= maxJobs) void worker.close();
-          if (maxJobs === 0 || started <= maxJobs) statistics.handled(await handle(job, context));
-          else
-            await context.fail({ retries: job.retries, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone });
+          await (maxJobs === 0 || started <= maxJobs ? handle : yieldJob)(job, context);
         },
       });
-      void stopSignal(() => undefined).then(() => worker.close());
+      void stopSignal(() => undefined).then(() => {
+        isStopping = true;
+        // A container's grace period may end before all waiting jobs are handled, and would leave them locked.
+        return worker.close({ yieldUnstarted: true });
+      });
       await worker.closed;
       progress.clear();
     };
   },
 };
 
+async function yieldJob({ retries }: ActivatedJob, context: JobContext): Promise<void> {
+  await context.fail({ retries, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone });
+}
+
 /**
- * Runs the handler for a job, and reports the outcome to the gateway. Returns how the job ended, or that the report failed.
+ * Reports the outcome of a handler to the gateway. Returns how the job ended, or that the report failed.
  * @param namesEnding whether to generate an error message if the handler fails without printing one. The original zbctl does not
  * do that.
  */
-async function handleJob(
+async function reportOutcome(
+  outcome: HandlerOutcome,
   context: JobContext,
   command: string,
-  job: ActivatedJob,
+  { key }: ActivatedJob,
   log: (text: string) => void,
   namesEnding: boolean,
 ): Promise<HandledJob> {
-  const { key, variables } = job;
-  log(`Activated job ${key} with variables ${variables}`);
-  const outcome = await runHandler(command, variables);
   const problem = outcome.ok
     ? problemOf(key, outcome.output)
     : outcome.errorMessage.trim() === '' && namesEnding

@@ -12,6 +12,18 @@ export type HandlerOutcome =
   /** The handler has failed. If it was started, `ending` says how it ended, such as `exit code 3`. */
   | { readonly ok: false; readonly errorMessage: string; readonly ending?: string };
 
+/** The endings of a program that Ctrl-C or SIGTERM has stopped. A shell reports a signal as 128 plus its number. */
+const STOPPED_ENDINGS: readonly (string | undefined)[] = [
+  'SIGINT',
+  'SIGTERM',
+  'exit code 130',
+  'exit code 143',
+];
+
+export function wasStopped(outcome: HandlerOutcome): boolean {
+  return !outcome.ok && STOPPED_ENDINGS.includes(outcome.ending);
+}
+
 /**
  * Runs the handler program for one job, and returns its outcome.
  * @param command the program and its arguments, separated by single spaces

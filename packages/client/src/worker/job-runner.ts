@@ -50,7 +50,7 @@ export class JobRunner {
    * @grevy/protocol.
    */
   readonly #running: HeldJob[] = [];
-  /** The reason passed to `abandon`. Once it is set, no more jobs are started. */
+  /** The reason why unstarted jobs are yielded. Once it is set, no more jobs are started. */
   #abandonedFor: Error | undefined;
   /** The retry policy for reports, which retries for as long as the lease may last. */
   readonly #reportRetry: RetryPolicy;
@@ -104,15 +104,21 @@ export class JobRunner {
    * @returns the jobs that were not finished
    */
   async abandon(reason: Error): Promise<readonly ActivatedJob[]> {
-    this.#abandonedFor = reason;
-    const waiting = this.#waiting.splice(0);
+    const unstarted = this.yieldUnstarted(reason);
     const running = [...this.#running];
     for (const { useless, done } of running) {
       useless.abort(reason);
       done.abort();
     }
+    return [...(await unstarted), ...running.map(({ job }) => job)];
+  }
+
+  /** Yields the jobs that wait for a handler, and returns them. Every job that arrives later is yielded too. */
+  async yieldUnstarted(reason: Error): Promise<readonly ActivatedJob[]> {
+    this.#abandonedFor = reason;
+    const waiting = this.#waiting.splice(0);
     await Promise.all(waiting.map((held) => this.#yieldJob(held, reason)));
-    return [...waiting, ...running].map(({ job }) => job);
+    return waiting.map(({ job }) => job);
   }
 
   #keepLease(held: HeldJob): void {

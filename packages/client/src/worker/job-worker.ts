@@ -21,6 +21,8 @@ import { WorkerCapacity } from './worker-capacity.js';
 export interface CloseOptions {
   /** Jobs that are still unfinished after this many ms are abandoned. Without a deadline, closing waits for every job. */
   readonly deadlineMs?: number;
+  /** Whether the jobs whose handlers have not started go back to the engine at once, instead of being handled. */
+  readonly yieldUnstarted?: boolean;
 }
 
 /** A worker for one job type. Its type parameters serve only to type-check the options. */
@@ -80,8 +82,10 @@ export class JobWorker<
    * become available when their leases end.
    * @returns the jobs that were not finished
    */
-  async close({ deadlineMs }: CloseOptions = {}): Promise<readonly ActivatedJob[]> {
+  async close({ deadlineMs, yieldUnstarted }: CloseOptions = {}): Promise<readonly ActivatedJob[]> {
     this.#stop();
+    if (yieldUnstarted === true)
+      this.#unfinished.push(...(await this.#runner.yieldUnstarted(new Error('The worker was closed'))));
     if (deadlineMs !== undefined) await this.#giveUpAfter(deadlineMs);
     await this.closed;
     return this.#unfinished;
