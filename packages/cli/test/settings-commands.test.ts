@@ -128,6 +128,18 @@ const checkExporter = (source: string) => {
   return grevy('config');
 };
 
+it('configures an exporter for each partition, as a start does', async () => {
+  inFolderWith({
+    'config/application.yaml':
+      'zeebe.broker: { cluster.partitionsCount: 2, exporters.audit.jarPath: audit.mjs }',
+    'audit.mjs': `export default class {
+      configure({ partitionId }) { if (partitionId === 2) throw new Error('No table for 2'); }
+      exportBatch() {}
+    }`,
+  });
+  expect(await grevy('config')).toMatchObject({ exitCode: 2, stderr: containing('No table for 2') });
+});
+
 it('accepts the class of an exporter whose callbacks are fields', async () => {
   const source = 'export default class { configure = () => {}; exportBatch = () => {}; }';
   expect(await checkExporter(source)).toMatchObject({ exitCode: 0 });

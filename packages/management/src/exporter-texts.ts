@@ -4,7 +4,7 @@ import type { MissingExporter } from './exporting-status.js';
 export function missingExporterText({ id, isReleased }: MissingExporter): string {
   const log =
     isReleased === true
-      ? 'The log no longer keeps records for it, so it will stop at a gap if it comes back.'
+      ? 'The log no longer keeps records for it, so it may stop at a gap if it comes back.'
       : 'The log keeps its records, up to grevy.exporting.maxLag.';
   return `The exporter '${id}' is missing from the settings. ${log} Configure it again, or confirm its removal with ${command('remove', id)}.`;
 }

@@ -30,10 +30,29 @@ export function serverProblemsOf(
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
     ...reported.filter((problem) => !isOfExporter(problem)),
   ];
-  return all.filter(
-    (problem) =>
-      problem === all.find(({ reason, subject }) => reason === problem.reason && subject === problem.subject),
-  );
+  return all
+    .filter(
+      (problem) =>
+        problem ===
+        all.find(({ reason, subject }) => reason === problem.reason && subject === problem.subject),
+    )
+    .map((problem) => (problem.reason === 'EXPORTER_STUCK' ? withPartitions(problem, partitions) : problem));
+}
+
+/** An operator who accepts a gap does so on all partitions, so the exporter's one problem has to name them all. */
+function withPartitions(problem: ServerProblem, partitions: readonly ClusterPartition[]): ServerProblem {
+  const ids = partitions
+    .filter(({ exporters }) =>
+      exporters.some((each) => exporterName(each.exporterId) === problem.subject && isStuck(each)),
+    )
+    .map(({ partitionId }) => partitionId);
+  return ids.length > 1
+    ? { ...problem, message: `${problem.message} The exporter is stuck on partitions ${ids.join(', ')}.` }
+    : problem;
+}
+
+function isStuck({ state }: Pick<PartitionExporter, 'state'>): boolean {
+  return state === 'BLOCKED' || state === 'STOPPED';
 }
 
 function leaderProblems(partitions: readonly ClusterPartition[]): readonly ServerProblem[] {
@@ -73,7 +92,7 @@ function* exporterProblems(exporters: readonly PartitionExporter[]): Iterable<Se
   for (const { exporterId, state, refusedRecords } of exporters) {
     const subject = exporterName(exporterId);
     if (refusedRecords > 0) refused.set(subject, (refused.get(subject) ?? 0) + refusedRecords);
-    if (state === 'BLOCKED' || state === 'STOPPED') {
+    if (isStuck({ state })) {
       const message = `The exporter ‘${subject}’ is ${state.toLowerCase()}. Check the leader’s log for the cause.`;
       yield { reason: 'EXPORTER_STUCK', subject, message };
     } else if (state !== 'EXPORTING') {

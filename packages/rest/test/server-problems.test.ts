@@ -117,6 +117,24 @@ it('names a full disk, stopped and paused exporters, and a gateway without broke
   ]);
 });
 
+it('names all partitions on which an exporter has stopped, in one problem', () => {
+  const partitions = ['STOPPED', 'EXPORTING', 'STOPPED'].map((state, index) => ({
+    partitionId: index + 1,
+    replicas: [{ nodeId: 0, role: 'LEADER', health: 'HEALTHY' }],
+    exporters: [{ exporterId: 'mine', state, refusedRecords: 0 }],
+  }));
+  const reported = [1, 3].map((id) => ({
+    reason: 'EXPORTER_STUCK',
+    subject: 'mine',
+    message: `A gap on ${id}.`,
+  }));
+  const brokers = [{ nodeId: 0, disk: null }];
+
+  expect(problemsOf({ problems: serverProblemsOf({ brokers, partitions }, reported) })).toEqual([
+    'A gap on 1. The exporter is stuck on partitions 1, 3.',
+  ]);
+});
+
 it('names a history that cannot be written once, in the words of its broker', async () => {
   const problems = [
     { reason: 'EXPORTER_STUCK', subject: 'read-model', message: 'The history cannot be written.' },

@@ -1,7 +1,13 @@
 /** Checks the configured exporters without starting a server, for `grevy config`. */
 import { Worker } from 'node:worker_threads';
+import type { ExporterSpec } from '@grevy/broker';
 import type { ServerOptions } from '../server-options.js';
 import { recordsExporter } from './records-exporter.js';
+
+export interface ExporterCheck {
+  readonly specs: readonly ExporterSpec[];
+  readonly partitionCount: number;
+}
 
 /**
  * Loads and configures each exporter as a start does, and resolves to their warnings. No exporter is opened, so none connects to its
@@ -9,10 +15,10 @@ import { recordsExporter } from './records-exporter.js';
  * @throws the error with which the start would fail
  */
 export async function checkExporters(options: Omit<ServerOptions, 'logger'>): Promise<readonly string[]> {
-  const { exporters = [], recordsFile } = options;
-  const workerData =
-    recordsFile === undefined ? exporters : [...exporters, recordsExporter(recordsFile, options)];
-  if (workerData.length === 0) return [];
+  const { exporters = [], recordsFile, partitionCount = 1 } = options;
+  const specs = recordsFile === undefined ? exporters : [...exporters, recordsExporter(recordsFile, options)];
+  if (specs.length === 0) return [];
+  const workerData: ExporterCheck = { specs, partitionCount };
   const worker = new Worker(new URL('./check-thread-main.js', import.meta.url), { workerData, stdout: true });
   return new Promise<readonly string[]>((resolve, reject) => {
     let id = '';

@@ -3,14 +3,17 @@
  * the error of the first exporter that is unusable.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { type ExporterSpec, validateExporters } from '@grevy/broker';
+import { validateExporters } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { ExporterCheck } from './check-exporters.js';
 
-const warnings: string[] = [];
-for (const spec of workerData as readonly ExporterSpec[]) {
+const { specs, partitionCount } = workerData as ExporterCheck;
+const warnings = new Set<string>();
+for (const spec of specs) {
   parentPort?.postMessage(spec.id);
-  await validateExporters([spec], 1, SYSTEM_RUNTIME, ({ level, message }) => {
-    if (level === 'warn' || level === 'error') warnings.push(message);
-  });
+  for (let partitionId = 1; partitionId <= partitionCount; partitionId++)
+    await validateExporters([spec], partitionId, SYSTEM_RUNTIME, ({ level, message }) => {
+      if (level === 'warn' || level === 'error') warnings.add(message);
+    });
 }
-parentPort?.postMessage(warnings);
+parentPort?.postMessage([...warnings]);

@@ -121,7 +121,7 @@ export function addServerCommands(program: Command): void {
     .command('config')
     .summary('Show the configuration')
     .description(
-      'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked. Fail if the server would reject the settings or an exporter.',
+      'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked. Fail if the server would reject the settings or an exporter; the targets of exporters are not tried.',
     )
     .option(...CONFIG)
     .option('--schema', 'print a JSON schema of the file instead')
