@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { EditArguments } from '../src/commands/variables/edit-arguments.js';
 import { jsonObjectArgument } from '../src/terminal/json-argument.js';
 import { linesOf } from '../src/terminal/json-lines.js';
+import { editedVariablesOf } from '../src/zbctl/variables.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-text-'));
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
@@ -16,6 +18,24 @@ function argument(bytes: Uint8Array): Promise<string> {
 }
 
 const OBJECT = '{"city":"Köln"}';
+
+describe('a value in an argument', () => {
+  /** What Node.js makes of an argument in a Windows code page. */
+  const damaged = Buffer.from(OBJECT, 'latin1').toString();
+
+  it('is refused if its bytes were not UTF-8', async () => {
+    await expect(jsonObjectArgument(damaged, '--variables')).rejects.toThrow(
+      '--variables has bytes that are not UTF-8',
+    );
+    expect(() => new EditArguments({ set: [`address:=${damaged}`] })).toThrow('--set has bytes');
+    expect(() => editedVariablesOf({ text: () => damaged })).toThrow('--variables has bytes');
+  });
+
+  it('can have the replacement character as an escape, or in a file', async () => {
+    expect(await jsonObjectArgument('{"city":"K\\ufffdln"}', '--variables')).toBe(damaged);
+    expect(await argument(Buffer.from(damaged))).toBe(damaged);
+  });
+});
 
 describe('a JSON object in a file', () => {
   it.each([

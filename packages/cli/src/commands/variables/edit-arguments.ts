@@ -11,6 +11,7 @@ import {
   type VariablePath,
 } from '@grevy/protocol/variable-path';
 import { UsageFailure } from '../../terminal/failure.js';
+import { undecodedArgumentProblem } from '../../terminal/undecoded-argument.js';
 import { type StoredType, typeOfJson } from './stored-types.js';
 
 export interface EditOptions {
@@ -127,6 +128,8 @@ export function editsMember(edits: readonly Edit[], scopeKey?: string): string {
 }
 
 function assignmentOf(option: Assignment['option'], argument: string): Assignment {
+  const problem = undecodedArgumentProblem(argument, option);
+  if (problem !== undefined) throw new UsageFailure(problem);
   const [left, text] = splitAssignment(argument) ?? [];
   if (left === undefined || text === undefined)
     throw new UsageFailure(`${option} needs PATH=VALUE, such as customer.iban=DE02, but got "${argument}"`);
