@@ -27,6 +27,8 @@ function compareValues(left: Json, right: Json, field: string): number {
   if (left === null || right === null) return left === null ? -1 : 1;
   if (typeof left !== 'string') return Number(left) - Number(right);
   const isKey = (text: string) => field.endsWith('Key') && field !== 'correlationKey' && /^\d/.test(text);
-  const bytesOf = (text: string) => Buffer.from(isKey(text) ? text.padStart(25, '0') : text);
+  // The key of a decision instance has two numbers, as in `KEY-1`, which are compared one after the other.
+  const padded = (key: string) => key.replace(/\d+/g, (digits) => digits.padStart(25, '0'));
+  const bytesOf = (text: string) => Buffer.from(isKey(text) ? padded(text) : text);
   return Buffer.compare(bytesOf(left), bytesOf(textIn(right)));
 }
