@@ -4,6 +4,8 @@ import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import { NO_BROKER_CAUSES } from '@grevy/protocol/outage';
 import type { ServerProblem } from './rest-services.js';
 
+const STUCK_STATES: readonly PartitionExporter['state'][] = ['BLOCKED', 'STOPPED'];
+
 /**
  * Lists the problems of the cluster's brokers and partitions, the most urgent first.
  * @param reported the problems that the brokers have detected themselves
@@ -30,29 +32,20 @@ export function serverProblemsOf(
     ...exporterProblems(partitions.flatMap(({ exporters }) => exporters)),
     ...reported.filter((problem) => !isOfExporter(problem)),
   ];
-  return all
-    .filter(
-      (problem) =>
-        problem ===
-        all.find(({ reason, subject }) => reason === problem.reason && subject === problem.subject),
-    )
-    .map((problem) => (problem.reason === 'EXPORTER_STUCK' ? withPartitions(problem, partitions) : problem));
+  const isFirst = (problem: ServerProblem) =>
+    problem === all.find(({ reason, subject }) => reason === problem.reason && subject === problem.subject);
+  return all.filter(isFirst).map((problem) => withPartitions(problem, partitions));
 }
 
 /** An operator who accepts a gap does so on all partitions, so the exporter's one problem has to name them all. */
 function withPartitions(problem: ServerProblem, partitions: readonly ClusterPartition[]): ServerProblem {
-  const ids = partitions
-    .filter(({ exporters }) =>
-      exporters.some((each) => exporterName(each.exporterId) === problem.subject && isStuck(each)),
-    )
-    .map(({ partitionId }) => partitionId);
-  return ids.length > 1
-    ? { ...problem, message: `${problem.message} The exporter is stuck on partitions ${ids.join(', ')}.` }
-    : problem;
-}
-
-function isStuck({ state }: Pick<PartitionExporter, 'state'>): boolean {
-  return state === 'BLOCKED' || state === 'STOPPED';
+  const isStuck = ({ exporterId, state }: PartitionExporter) =>
+    exporterName(exporterId) === problem.subject && STUCK_STATES.includes(state);
+  const ids = partitions.flatMap(({ partitionId, exporters }) =>
+    exporters.some(isStuck) ? partitionId : [],
+  );
+  if (problem.reason !== 'EXPORTER_STUCK' || ids.length < 2) return problem;
+  return { ...problem, message: `${problem.message} The exporter is stuck on partitions ${ids.join(', ')}.` };
 }
 
 function leaderProblems(partitions: readonly ClusterPartition[]): readonly ServerProblem[] {
@@ -92,7 +85,7 @@ function* exporterProblems(exporters: readonly PartitionExporter[]): Iterable<Se
   for (const { exporterId, state, refusedRecords } of exporters) {
     const subject = exporterName(exporterId);
     if (refusedRecords > 0) refused.set(subject, (refused.get(subject) ?? 0) + refusedRecords);
-    if (isStuck({ state })) {
+    if (STUCK_STATES.includes(state)) {
       const message = `The exporter ‘${subject}’ is ${state.toLowerCase()}. Check the leader’s log for the cause.`;
       yield { reason: 'EXPORTER_STUCK', subject, message };
     } else if (state !== 'EXPORTING') {

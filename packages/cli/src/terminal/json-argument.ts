@@ -7,9 +7,9 @@ import { readAll } from '@grevy/runtime/memory';
 import { open, type FileHandle } from 'node:fs/promises';
 import { MAX_ARGUMENT_BYTES } from '../limits.js';
 import { UsageFailure } from './failure.js';
+import { intactArgument } from './intact-argument.js';
 import { jsonMistake } from './json-mistake.js';
 import { type Server, wouldStorePlaceholder } from './placeholder.js';
-import { undecodedArgumentProblem } from './undecoded-argument.js';
 
 /**
  * Returns the argument's object as canonical JSON text, so integers keep all their digits.
@@ -87,9 +87,7 @@ function problemIn(text: string, message: string): string {
 /** Returns the text of an argument: standard input for `-`, the file's content for `@FILE`, and otherwise the argument itself. */
 export async function textOfArgument(argument: string, option: string): Promise<string> {
   if (argument === '-') return readText(process.stdin, option, 'standard input');
-  const problem = undecodedArgumentProblem(argument, option);
-  if (problem !== undefined) throw new UsageFailure(problem);
-  if (!argument.startsWith('@')) return argument;
+  if (!argument.startsWith('@')) return intactArgument(argument, option);
   const path = argument.slice(1);
   let file: FileHandle | undefined;
   try {

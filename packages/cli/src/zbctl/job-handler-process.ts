@@ -12,16 +12,11 @@ export type HandlerOutcome =
   /** The handler has failed. If it was started, `ending` says how it ended, such as `exit code 3`. */
   | { readonly ok: false; readonly errorMessage: string; readonly ending?: string };
 
-/** The endings of a program that Ctrl-C or SIGTERM has stopped. A shell reports a signal as 128 plus its number. */
-const STOPPED_ENDINGS: readonly (string | undefined)[] = [
-  'SIGINT',
-  'SIGTERM',
-  'exit code 130',
-  'exit code 143',
-];
-
+/** Whether Ctrl-C or SIGTERM has ended the handler. A shell reports a signal as 128 plus its number. */
 export function wasStopped(outcome: HandlerOutcome): boolean {
-  return !outcome.ok && STOPPED_ENDINGS.includes(outcome.ending);
+  return (
+    !outcome.ok && ['SIGINT', 'SIGTERM', 'exit code 130', 'exit code 143'].includes(outcome.ending ?? '')
+  );
 }
 
 /**

@@ -6,8 +6,8 @@ import { decodeText, UndecodableText } from '@grevy/protocol/text';
 import { readFile } from 'node:fs/promises';
 import type { FlagValues } from '../terminal/flag-options.js';
 import type { Flag } from '../terminal/flag.js';
+import { intactArgument } from '../terminal/intact-argument.js';
 import { wouldStorePlaceholder } from '../terminal/placeholder.js';
-import { undecodedArgumentProblem } from '../terminal/undecoded-argument.js';
 import { ZbctlFailure } from './zbctl-command.js';
 
 export const VARIABLES_FLAG: Flag = {
@@ -35,19 +35,12 @@ export async function variablesOf(flags: FlagValues, client: GrevyClient): Promi
  * keeps the stored values for them.
  */
 export function editedVariablesOf(flags: FlagValues): string {
-  return checked(argumentOf(flags));
-}
-
-function argumentOf(flags: FlagValues): string {
-  const text = flags.text('variables');
-  const problem = undecodedArgumentProblem(text, '--variables');
-  if (problem === undefined) return text;
-  throw new ZbctlFailure(problem);
+  return checked(intactArgument(flags.text('variables'), '--variables', ZbctlFailure));
 }
 
 /** Works like `variablesOf`, but reads a text that is not a JSON object as the path of a file. */
 export async function variablesOrFileOf(flags: FlagValues, client: GrevyClient): Promise<string> {
-  const text = argumentOf(flags);
+  const text = intactArgument(flags.text('variables'), '--variables', ZbctlFailure);
   if (problemOf(text) === undefined) return withoutPlaceholder(text, client);
   const content = await readFile(text).catch(() => undefined);
   if (content !== undefined) return withoutPlaceholder(checked(decoded(content, text)), client);

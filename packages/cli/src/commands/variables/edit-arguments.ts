@@ -11,7 +11,7 @@ import {
   type VariablePath,
 } from '@grevy/protocol/variable-path';
 import { UsageFailure } from '../../terminal/failure.js';
-import { undecodedArgumentProblem } from '../../terminal/undecoded-argument.js';
+import { intactArgument } from '../../terminal/intact-argument.js';
 import { type StoredType, typeOfJson } from './stored-types.js';
 
 export interface EditOptions {
@@ -128,9 +128,7 @@ export function editsMember(edits: readonly Edit[], scopeKey?: string): string {
 }
 
 function assignmentOf(option: Assignment['option'], argument: string): Assignment {
-  const problem = undecodedArgumentProblem(argument, option);
-  if (problem !== undefined) throw new UsageFailure(problem);
-  const [left, text] = splitAssignment(argument) ?? [];
+  const [left, text] = splitAssignment(intactArgument(argument, option)) ?? [];
   if (left === undefined || text === undefined)
     throw new UsageFailure(`${option} needs PATH=VALUE, such as customer.iban=DE02, but got "${argument}"`);
   const hasColon = left.endsWith(':');

@@ -44,9 +44,8 @@ export function dropCutOffTriggers(root: ElementContext, scopeKeys: ReadonlySet<
     if (scope.interruptingElementId === '') continue;
     for (const trigger of scope.eventScope.triggers) {
       const event = root.process.elementsById.get(trigger.targetElementId);
-      if (event?.elementType !== 'START_EVENT' || event.flowScope.elementType !== 'EVENT_SUB_PROCESS')
-        continue;
-      if (event.flowScope.id !== scope.interruptingElementId)
+      const handler = event?.elementType === 'START_EVENT' ? event.flowScope : undefined;
+      if (handler?.elementType === 'EVENT_SUB_PROCESS' && handler.id !== scope.interruptingElementId)
         writeTriggered(contextOfInstance(root, scope), trigger);
     }
   }

@@ -50,13 +50,8 @@ export function findLoopFault(plan: ChangePlan): LoopFault | undefined {
       sources.find(([name]) => written.has(name));
     if (problem === undefined || path === undefined) continue;
     const name = characteristics.inputElement ?? id;
-    return {
-      kind: 'KEPT_LOOP_ITEM',
-      stepId: id,
-      name,
-      problem,
-      list: formatVariablePath(asGiven(plan, body, path)),
-    };
+    const list = formatVariablePath(asGiven(plan, body, path));
+    return { kind: 'KEPT_LOOP_ITEM', stepId: id, name, problem, list };
   }
   return undefined;
 }
