@@ -307,7 +307,9 @@ describe.each(['own', 'platform'])('a gateway with the %s HTTP/2', { timeout: 90
       const received = async () => (await confirmedPushes()) + (await sent('ActivateJobs'));
       const before = { received: await received(), unconfirmed: await unconfirmed() };
       await start(60, 100_000);
-      expect(await unconfirmed()).toBeGreaterThan(before.unconfirmed);
+      // The Java client sizes its receive window by timing, so it is not known how many jobs it takes in.
+      const unconfirmedAfterMore = () => start(10, 100_000).then(unconfirmed);
+      await expect.poll(unconfirmedAfterMore, PATIENTLY).toBeGreaterThan(before.unconfirmed);
 
       await application.close();
 
