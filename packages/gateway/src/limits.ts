@@ -225,10 +225,11 @@ export const MAX_BACKPRESSURE_QUEUES = 1_000;
 export const CAPACITY_PROBE_INTERVAL_MS = 50;
 
 /**
- * The initial backoff before a command that the leader did not accept is resent, in ms. It doubles each time, and ends early when
- * the topology reports a leader.
+ * The backoff before a command that the leader did not accept is resent, in ms. It doubles each time, and ends early when the
+ * topology changes. It has a maximum, because a leader can become reachable without such a change.
  */
 export const FIRST_RESEND_PAUSE_MS = 10;
+export const MAX_RESEND_PAUSE_MS = 500;
 
 /** The longest delay that Node.js timers support, in ms (about 24.8 days). Longer waits are clamped to it. */
 export const MAX_TIMER_MS = 2 ** 31 - 1;

@@ -222,6 +222,23 @@ describe('commands for one partition', () => {
     expect(bus.commands).toHaveLength(3);
   });
 
+  test(
+    'are sent again before their deadline after many changes of the topology',
+    { tags: 'long' },
+    async () => {
+      const { bus, client } = await givenGateway();
+      bus.script = () => {
+        // The leader becomes reachable after the last change, so nothing ends the last pause early.
+        if (bus.commands.length < 12) setTimeout(() => bus.setTopology(topologyOf(1)));
+        return bus.commands.length <= 12 ? failure('NOT_SENT', 'not here') : ACCEPTED;
+      };
+
+      await client.call('CompleteJob', COMPLETE);
+
+      expect(bus.commands).toHaveLength(13);
+    },
+  );
+
   test('wait for capacity at a busy partition: until another command has been answered', async () => {
     const { bus, client } = await givenGateway();
     bus.script = () => (bus.commands.length === 1 ? failure('RESOURCE_EXHAUSTED', 'busy') : ACCEPTED);

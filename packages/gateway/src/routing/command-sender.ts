@@ -29,7 +29,7 @@ import {
 } from '../errors.js';
 import { type GivenKey, givenKeyText, partitionOfGivenKey } from '../given-key.js';
 import type { GrpcError } from '../grpc/status.js';
-import { DISTRIBUTION_WAIT_MS, FIRST_RESEND_PAUSE_MS } from '../limits.js';
+import { DISTRIBUTION_WAIT_MS, FIRST_RESEND_PAUSE_MS, MAX_RESEND_PAUSE_MS } from '../limits.js';
 import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../observer.js';
 import type { Tenants } from '../tenants.js';
 import { type Partitions, eligiblePartitionsFrom, mayExist } from './partitions.js';
@@ -148,7 +148,7 @@ export class CommandSender {
       this.#ended(partitionId, command, outcome, caller);
       if (isUnhandled(outcome)) {
         await this.#leaderChange(deadline, caller, pauseMs);
-        pauseMs *= 2;
+        pauseMs = Math.min(2 * pauseMs, MAX_RESEND_PAUSE_MS);
       } else {
         if (mayHaveCapacitySoon(outcome)) {
           refused ??= this.#waiting.queueFor(partitionId, command).refused();
@@ -264,7 +264,7 @@ export class CommandSender {
       } else if (attempts.every(isUnhandled) && !caller.gone && this.runtime.monotonicMs() < deadline) {
         // No partition had a leader, so wait for the failover and try again.
         await this.#waiting.leaderChange(Math.min(deadline - this.runtime.monotonicMs(), pauseMs));
-        pauseMs *= 2;
+        pauseMs = Math.min(2 * pauseMs, MAX_RESEND_PAUSE_MS);
         continue;
       }
       throw allPartitionsFailed(attempts.map(failed));
