@@ -55,16 +55,16 @@ export class MemberChannel implements Channel {
     this.publish(frameOf(Signal.OPENED), 0);
   }
 
-  /** Sends a heartbeat with the number of frames that this side has received. */
+  /** Sends a heartbeat with the numbers of frames that this side has received and sent. */
   signOfLife(): void {
-    this.publish(countingFrame(Signal.ALIVE, this.#received), this.#sent);
+    this.publish(countingFrame(Signal.ALIVE, this.#received, this.#sent), this.#sent);
   }
 
   receive(frame: Uint8Array): void {
     if (this.#isClosed) return;
     const number = numberOf(frame);
     if (number === Signal.CLOSED) this.#end(countOf(frame));
-    else if (number === Signal.ALIVE) this.#compareCounts(countOf(frame));
+    else if (number === Signal.ALIVE) this.#compareCounts(countOf(frame), countOf(frame, 1));
     else if (number === this.#received % Signal.OPENED) {
       this.#received += 1;
       this.#read(frame.subarray(NUMBER_BYTES));
@@ -84,14 +84,15 @@ export class MemberChannel implements Channel {
 
   /**
    * Detects the loss of the most recent frames, which leaves no gap in the sequence numbers. The side that opened the channel
-   * reports in each heartbeat how many frames it has received. If the other side has sent more, it replies with its own count,
-   * and the opening side closes the channel.
+   * reports in each heartbeat how many frames it has received and sent. If the other side has received fewer, it closes the
+   * channel. If it has sent more, it replies with its own count, and the opening side closes the channel.
    * @param count the other side's frame count; undefined if the frame is truncated
+   * @param sent the frames that the opening side has sent. A reply lacks this count, and so does a heartbeat of Grevy 1.7.
    */
-  #compareCounts(count: number | undefined): void {
+  #compareCounts(count: number | undefined, sent = 0): void {
     if (count === undefined) return;
-    if (this.#isOpener && count > this.#received) this.close();
-    if (!this.#isOpener && count < this.#sent)
+    if ((this.#isOpener ? count : sent) > this.#received) this.close();
+    else if (!this.#isOpener && count < this.#sent)
       this.publish(countingFrame(Signal.ALIVE, this.#sent), this.#sent);
   }
 
@@ -132,15 +133,16 @@ export function closingFrame(arrived?: number): Uint8Array {
   return arrived === undefined ? frameOf(Signal.CLOSED) : countingFrame(Signal.CLOSED, arrived);
 }
 
-function countingFrame(signal: number, count: number): Uint8Array {
-  const content = new Uint8Array(COUNT_BYTES);
-  new DataView(content.buffer).setFloat64(0, count, true);
+function countingFrame(signal: number, ...counts: readonly number[]): Uint8Array {
+  const content = Buffer.alloc(counts.length * COUNT_BYTES);
+  for (const [index, count] of counts.entries()) content.writeDoubleLE(count, index * COUNT_BYTES);
   return frameOf(signal, content);
 }
 
-function countOf(frame: Uint8Array): number | undefined {
-  if (frame.length < NUMBER_BYTES + COUNT_BYTES) return undefined;
-  return new DataView(frame.buffer, frame.byteOffset, frame.byteLength).getFloat64(NUMBER_BYTES, true);
+function countOf(frame: Uint8Array, index = 0): number | undefined {
+  const offset = NUMBER_BYTES + index * COUNT_BYTES;
+  if (frame.length < offset + COUNT_BYTES) return undefined;
+  return new DataView(frame.buffer, frame.byteOffset, frame.byteLength).getFloat64(offset, true);
 }
 
 function frameOf(number: number, bytes: Uint8Array = new Uint8Array(0)): Uint8Array {
