@@ -61,6 +61,9 @@ export const history: Feature = {
       expect(new Set(seen)).toEqual(new Set(keys));
       expect(seen).toHaveLength(INSTANCES);
     }
+    // The records for `grevy replay` contain the model, whichever broker has read them.
+    const { body: lines } = await send(gateway, 'GET', `/grevy/process-instances/${keys[0]}/records`);
+    expect(String(lines)).toContain(`"resource":"${content.toBase64()}"`);
     const health = await send(gateway, 'GET', '/grevy/health');
     expect(health.body).toMatchObject({
       partitions: [{ partitionId: 1 }, { partitionId: 2 }, { partitionId: 3 }],

@@ -115,7 +115,7 @@ it('starts a restarted instance with the values that it continues with', () => {
   expect(replaced).toMatchObject([
     { text: expect.stringMatching(/^The restart has replaced/), variables: [{ name: 'x', value: '1' }] },
   ]);
-  const { gap } = instance.ask('instance-records', { processInstanceKey: instance.key });
+  const { gap } = instance.ask('replay-records', { processInstanceKey: instance.key });
   expect(gap).toMatch(/^It went on where a canceled/);
 });
 

@@ -5,7 +5,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '../../testing/src/index.js';
 import { replay } from '../../testing/src/replay/index.js';
 import { Projection } from '../src/projection/projection.js';
-import { instanceRecords } from '../src/queries/instance-records.js';
+import { instanceRecords, replayLinesOf } from '../src/queries/instance-records.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { Case, JOB, WAIT } from './support/case.js';
 
@@ -29,11 +29,11 @@ function kept(processInstanceKey: string) {
   return found;
 }
 
-/** Answers the test that both make. */
+/** Answers the test that both make. The rebuilt records pass through JSON, as they do between brokers. */
 function sameTest(key: string): string {
   const found = kept(key);
   expect(found?.gap).toBeNull();
-  const { test } = replay(linesOf(found?.records ?? []));
+  const { test } = replay(replayLinesOf(JSON.parse(JSON.stringify(found))));
   expect(test).toBe(replay(linesOf(engine.records), { instanceKey: key }).test);
   return test;
 }
@@ -111,7 +111,7 @@ process shipping
 
     expect(sameTest(order.key)).toContain('toHaveCompleted()');
     const called = engine.instances('shipping').map(({ key }) => key);
-    const alone = replay(linesOf(kept(called[0] ?? '')?.records ?? []));
+    const alone = replay(replayLinesOf(kept(called[0] ?? '')));
     expect(alone.test).toContain("await engine.start('shipping', { good: false, tries: 2 });");
   });
 
@@ -253,8 +253,7 @@ process order
 });
 
 describe('the records of a running instance', { tags: 'long' }, () => {
-  const recordsOf = (instance: Case) =>
-    instance.ask('instance-records', { processInstanceKey: instance.key });
+  const recordsOf = (instance: Case) => instance.ask('replay-records', { processInstanceKey: instance.key });
   const valuesOf = (instance: Case, type: string) =>
     recordsOf(instance)
       .records.filter(({ valueType }) => valueType === type)

@@ -75,7 +75,7 @@ it.each([
 });
 
 it('masks the variables in the records of an instance', async () => {
-  const { records } = await readModel.ask('instance-records', { processInstanceKey: instance.key }, IBAN);
+  const { records } = await readModel.ask('replay-records', { processInstanceKey: instance.key }, IBAN);
   const { variables } = records.find(({ valueType }) => valueType === 'PROCESS_INSTANCE_CREATION').value;
   expect(JSON.parse(variables)).toEqual({ iban: '(hidden)', note: 'To (hidden)', city: 'Rome' });
 });

@@ -222,7 +222,7 @@ describe('a running instance', () => {
       expect(scenario.search('variables', field('name', 'local')).totalItems).toBe(3);
       expect(scenario.search('process-instances').totalItems).toBe(5);
       expect(filledTables(scenario)).not.toContain('removedCallers');
-      expect(scenario.ask('instance-records', { processInstanceKey: key }).gap).toMatch(/before the history/);
+      expect(scenario.ask('replay-records', { processInstanceKey: key }).gap).toMatch(/before the history/);
     },
   );
 

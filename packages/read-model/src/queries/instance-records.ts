@@ -11,6 +11,7 @@ import {
   keyToText,
   partitionOfKey,
   type Permission,
+  recordToJsonIn,
 } from '@grevy/protocol';
 import { xmlText } from '@grevy/xml';
 import type { ProcessRow } from '../entities/process-definitions/row.js';
@@ -18,7 +19,7 @@ import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
 import type { FormRow, LinkedResourceRow } from '../entities/resources/row.js';
 import { type AwaitedEvent, awaitedEvents } from '../records/awaited-events.js';
 import { type InstanceProcess, InstanceRecordBuilder } from '../records/instance-record-builder.js';
-import { Order, RecordList } from '../records/record-list.js';
+import { type FileRecord, type InstanceRecord, Order, RecordList } from '../records/record-list.js';
 import { READ_DEFINITIONS, READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import type { UnknownOutcome } from '../storage/states.js';
@@ -26,7 +27,8 @@ import { type AboutInstance, askOwnerOfInstance, type QueryDefinition } from './
 import { isVisible, keyOf } from './result-rows.js';
 
 export interface InstanceRecords {
-  readonly records: readonly AnyRecord[];
+  /** The record of a deployed file is already JSON text, because its bytes could not pass between brokers. */
+  readonly records: readonly (InstanceRecord | string)[];
   /** The reason why no test can be made from the records. Null if a test can be made. */
   readonly gap: string | null;
   /** The permission that the caller lacks to read a called instance or a deployed file. If it is set, `records` is empty. */
@@ -89,9 +91,11 @@ export const INSTANCE_RECORDS: QueryDefinition<AboutInstance, InstanceRecords | 
   run: instanceRecords,
   merge: askOwnerOfInstance,
   mask: (result, _query, masking) => {
-    const instances = (result?.records ?? []).flatMap(({ value }) =>
-      'processInstanceKey' in value && value.processInstanceKey > 0
-        ? [keyToText(value.processInstanceKey)]
+    const instances = (result?.records ?? []).flatMap((record) =>
+      typeof record !== 'string' &&
+      'processInstanceKey' in record.value &&
+      record.value.processInstanceKey > 0
+        ? [keyToText(record.value.processInstanceKey)]
         : [],
     );
     return masking.ofInstances(result, instances);
@@ -127,9 +131,22 @@ export function instanceRecords(
   const missing = records
     .flatMap(permissionForFile)
     .find(([permission, id]) => !isPermitted(access.permissions, permission, id));
-  return missing === undefined
-    ? { records, gap: gaps.find((gap) => gap !== undefined) ?? null }
-    : refused(missing[0]);
+  if (missing !== undefined) return refused(missing[0]);
+  return {
+    records: records.map((record) => (isFile(record) ? recordToJsonIn('8.10', record) : record)),
+    gap: gaps.find((gap) => gap !== undefined) ?? null,
+  };
+}
+
+/** Serializes the records as the lines that `grevy replay` reads. */
+export function replayLinesOf({ records }: InstanceRecords): string {
+  return records
+    .map((each) => `${typeof each === 'string' ? each : recordToJsonIn('8.10', each)}\n`)
+    .join('');
+}
+
+function isFile(record: FileRecord | InstanceRecord): record is FileRecord {
+  return 'resource' in record.value;
 }
 
 function refused(missingPermission: Permission): InstanceRecords {

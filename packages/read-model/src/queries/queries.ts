@@ -100,7 +100,7 @@ const DEFINITIONS = {
   'instance-outcomes': INSTANCE_OUTCOMES,
   'instance-events': INSTANCE_EVENTS,
   'instance-history': INSTANCE_HISTORY,
-  'instance-records': INSTANCE_RECORDS,
+  'replay-records': INSTANCE_RECORDS,
   'instance-steps': INSTANCE_STEPS,
   'job-activity': JOB_ACTIVITY,
   'job-failures': JOB_FAILURES,
@@ -170,4 +170,18 @@ export type Queries = { readonly [Name in keyof typeof DEFINITIONS]: TypesOf<(ty
 /** The definitions, with a type from which the compiler can tell that a name, its query and its result belong together. */
 export const QUERY_DEFINITIONS: {
   readonly [Name in keyof Queries]: QueryDefinition<Queries[Name]['query'], Queries[Name]['result']>;
-} = DEFINITIONS;
+} = DEFINITIONS satisfies {
+  [Name in keyof Queries]: Queries[Name] extends PlainData<Queries[Name]> ? unknown : never;
+};
+
+/** A type without the parts that JSON would lose. Queries and their results pass between brokers as JSON. */
+type PlainData<T> = T extends LostInJson
+  ? never
+  : T extends readonly (infer Item)[]
+    ? readonly PlainData<Item>[]
+    : T extends string | number | boolean | null | undefined
+      ? T
+      : T extends object
+        ? { readonly [Field in keyof T]: PlainData<T[Field]> }
+        : T;
+type LostInJson = Uint8Array | ReadonlyMap<unknown, unknown> | ReadonlySet<unknown> | Date | bigint;

@@ -12,6 +12,19 @@ import {
   type ValueType,
 } from '@grevy/protocol';
 
+/** The record of a deployed file. Its content is bytes. */
+export type FileRecord = RecordOfType<'PROCESS' | 'DECISION_REQUIREMENTS' | 'FORM' | 'RESOURCE'>;
+/** A record of what happened to a process instance. */
+export type InstanceRecord = RecordOfType<
+  | `PROCESS_INSTANCE${'' | '_CREATION' | '_BUSINESS_ID'}`
+  | `${'MESSAGE_START_EVENT' | 'PROCESS_MESSAGE' | 'SIGNAL'}_SUBSCRIPTION`
+  | ('DECISION_EVALUATION' | 'INCIDENT' | 'JOB' | 'SIGNAL' | 'TIMER' | 'USER_TASK' | 'VARIABLE_DOCUMENT')
+>;
+type RebuiltRecord = FileRecord | InstanceRecord;
+type RecordOfType<V extends ValueType> = Extract<AnyRecord, { readonly valueType: V }> & {
+  readonly operationReference: undefined;
+};
+
 /** The input of a value type's `create` function. */
 type InputOf<V extends ValueType> = Parameters<(typeof VALUE_TYPES)[V]['value']['create']>[0];
 
@@ -43,7 +56,7 @@ export class RecordList {
   constructor(private readonly partitionId: number) {}
 
   /** Adds a record, and returns a handle that later records can use as their `source`. */
-  add<V extends ValueType>(draft: RecordDraft<V>): object {
+  add<V extends RebuiltRecord['valueType']>(draft: RecordDraft<V>): object {
     this.#drafts.push(draft);
     return draft;
   }
@@ -52,7 +65,7 @@ export class RecordList {
    * Returns the records in log order. Their positions are renumbered from 1, because the original positions have gaps where the
    * log had records of other instances.
    */
-  records(): readonly AnyRecord[] {
+  records(): readonly RebuiltRecord[] {
     const sorted = this.#drafts
       .map((draft, index) => ({ draft, index }))
       .sort((a, b) => a.draft.at - b.draft.at || orderOf(a.draft) - orderOf(b.draft) || a.index - b.index)
@@ -63,7 +76,7 @@ export class RecordList {
     );
   }
 
-  #recordOf(draft: AnyDraft, position: number, sourceRecordPosition: number): AnyRecord {
+  #recordOf(draft: AnyDraft, position: number, sourceRecordPosition: number): RebuiltRecord {
     const { key = NO_KEY, timestamp, recordType = 'EVENT', valueType, intent, value } = draft;
     const create = VALUE_TYPES[valueType].value.create as (input: unknown) => unknown;
     return {
@@ -83,7 +96,7 @@ export class RecordList {
       value: create(value),
       processedInBatch: false,
       operationReference: undefined,
-    } as AnyRecord;
+    } as RebuiltRecord;
   }
 }
 

@@ -29,7 +29,7 @@ export interface PlacedWaitState {
   readonly processInstanceKey: string;
   readonly waitState: Row;
   /** The values that the list is sorted by. */
-  readonly place: readonly SqlValue[];
+  readonly place: readonly (string | number | null)[];
 }
 
 export const WAIT_STATES: QueryDefinition<WaitStatesQuery, Page<PlacedWaitState>> = {
@@ -118,7 +118,7 @@ function firstWaitStates(database: Database, query: WaitStatesQuery, access: Acc
     return {
       processInstanceKey: String(row.processInstanceKey),
       waitState: { ...row, details },
-      place: JSON.parse(place) as readonly SqlValue[],
+      place: JSON.parse(place) as PlacedWaitState['place'],
     };
   });
   const total =

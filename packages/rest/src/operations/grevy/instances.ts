@@ -40,7 +40,8 @@ import {
 import { summaryOf } from '@grevy/api/error-messages';
 import { INSTANCE_SORT_FIELDS } from '@grevy/api/search';
 import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
-import { keyFromText, perResource, recordToJsonIn, unauthorizedReadReason } from '@grevy/protocol';
+import { keyFromText, perResource, unauthorizedReadReason } from '@grevy/protocol';
+import { replayLinesOf } from '@grevy/read-model';
 import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
 import { jsonBody } from '../../http/request-body.js';
@@ -244,15 +245,12 @@ export const INSTANCE_OPERATIONS = [
     ),
     response: { status: 200, contentType: RECORD_LINES },
     handle: async ({ path: { processInstanceKey } }, call) => {
-      const found = await call.ask('instance-records', { processInstanceKey });
+      const found = await call.ask('replay-records', { processInstanceKey });
       if (found === undefined) throw noSuch('process-instances', processInstanceKey);
       if (found.missingPermission !== undefined)
         throw forbidden(unauthorizedReadReason(found.missingPermission));
       if (found.gap !== null) throw conflict(`No test can be made of this instance. ${found.gap}`);
-      return new TextResponse(
-        RECORD_LINES,
-        found.records.map((record) => `${recordToJsonIn('8.10', record)}\n`).join(''),
-      );
+      return new TextResponse(RECORD_LINES, replayLinesOf(found));
     },
   }),
   operation({
