@@ -68,9 +68,8 @@ export class CollectedSettings {
   }
 
   #addLeaf(setting: AnySetting, below: readonly string[], raw: GivenSetting['raw'], origin: Origin): void {
-    const tree = this.#trees.get(setting) ?? new GivenTree();
+    const tree = this.#trees.getOrInsertComputed(setting, () => new GivenTree());
     tree.add(below, raw, origin);
-    this.#trees.set(setting, tree);
   }
 
   invalidValues(): string[] {

@@ -17,11 +17,7 @@ export async function recentJobActivity(call: Call): Promise<readonly JobActivit
   ]);
 
   const types = new Map<string, { readonly rows: JobActivityRow[]; readonly workers: ConnectedWorker[] }>();
-  const entryOf = (type: string) => {
-    const entry = types.get(type) ?? { rows: [], workers: [] };
-    types.set(type, entry);
-    return entry;
-  };
+  const entryOf = (type: string) => types.getOrInsertComputed(type, () => ({ rows: [], workers: [] }));
   for (const row of rows) entryOf(row.type).rows.push(row);
   // A job type that has workers but no visible jobs is shown only to a caller who may read all instances, because it could belong
   // to a process that the caller may not see.

@@ -19,9 +19,8 @@ export function openApi(operations: readonly Operation[], version: string, baseP
   const components: Components = new Map();
   const paths = new Map<string, Record<string, Shape>>();
   for (const operation of operations) {
-    const path = paths.get(operation.path) ?? {};
+    const path = paths.getOrInsertComputed(operation.path, () => ({}));
     path[operation.method.toLowerCase()] = described(operation, components);
-    paths.set(operation.path, path);
   }
   return {
     openapi: '3.1.0',

@@ -18,6 +18,16 @@ export class BoundedMap<Key, Value> extends Map<Key, Value> {
     return super.set(key, value);
   }
 
+  /** The inherited method does not call `set`, so it would ignore the bounds. */
+  override getOrInsertComputed(key: Key, create: (key: Key) => Value): Value {
+    if (!this.has(key)) this.set(key, create(key));
+    return this.get(key) as Value;
+  }
+
+  override getOrInsert(key: Key, value: Value): Value {
+    return this.getOrInsertComputed(key, () => value);
+  }
+
   override delete(key: Key): boolean {
     const wasPresent = super.delete(key);
     if (wasPresent) this.#keysLength -= lengthOf(key);

@@ -41,3 +41,11 @@ it('forgets the oldest entries of a map whose keys are too long together', () =>
 
   expect([...map.values()]).toEqual(['b', 'c']);
 });
+
+it('keeps the bound of a map whose entries are inserted on demand', () => {
+  const map = new BoundedMap<string, string>(2);
+  for (const letter of 'abb') map.getOrInsert(letter, `${letter}${map.size}`);
+
+  expect(map.getOrInsertComputed('c', (key) => key.toUpperCase())).toBe('C');
+  expect([...map.values()]).toEqual(['b1', 'C']);
+});

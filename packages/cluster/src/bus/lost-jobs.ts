@@ -111,8 +111,6 @@ export class LostJobs {
   }
 
   #pushesOf(partitionId: number): RecentPushes {
-    const recent = this.#pushes.get(partitionId) ?? new RecentPushes();
-    this.#pushes.set(partitionId, recent);
-    return recent;
+    return this.#pushes.getOrInsertComputed(partitionId, () => new RecentPushes());
   }
 }

@@ -48,8 +48,10 @@ export class ReplicaScrubber {
     repeatUntilClosed(SCRUB_PAUSE_MS, { runtime, closed }, async () => {
       for (const replica of await listReplicas(store.directory)) {
         if (store.damaged.has(replica.name)) continue;
-        const verifiedBlocks = blocksByReplica.get(replica.name) ?? new VerifiedBlocks(runtime);
-        blocksByReplica.set(replica.name, verifiedBlocks);
+        const verifiedBlocks = blocksByReplica.getOrInsertComputed(
+          replica.name,
+          () => new VerifiedBlocks(runtime),
+        );
         // A replica that cannot be checked now must not keep the others from their turn.
         await this.#scrub(replica, Infinity, { pace, verifiedBlocks }).catch(() => undefined);
       }

@@ -128,8 +128,7 @@ export class JetStreamPlacement implements StreamPlacement {
   }
 
   #catchUpProgress(stream: string, info: StreamInfo, destination: Destination | undefined): Progress {
-    const sequence = this.#catchUpSequences.get(stream) ?? info.lastSequence;
-    this.#catchUpSequences.set(stream, sequence);
+    const sequence = this.#catchUpSequences.getOrInsert(stream, info.lastSequence);
     const behind = info.followers.find(({ server, isCurrent }) =>
       destination === undefined
         ? !isCurrent

@@ -47,9 +47,7 @@ function statedBy(settings: readonly GivenSetting[]): ReadonlyMap<string, Stated
     const above = (count: number): Stated => {
       const key = names.slice(0, names.length - count).join();
       const name = path.slice(0, path.length - count).join('.');
-      const stated = values.get(key) ?? { name, origin: originText(origin), leaves: new Map() };
-      values.set(key, stated);
-      return stated;
+      return values.getOrInsertComputed(key, () => ({ name, origin: originText(origin), leaves: new Map() }));
     };
     const index = names.findIndex((name) => /^\d+$/.test(name));
     const inList = index < 0 ? [] : names.slice(index);

@@ -17,9 +17,8 @@ export function withJoinedLists(settings: readonly GivenSetting[]): readonly Giv
     const path = setting.path.slice(0, -1);
     const located = INDEX.test(index) ? locate(path) : undefined;
     if (located?.kind === 'setting' && located.setting.type === 'list') {
-      const items = lists.get(flatName(path)) ?? [];
+      const items = lists.getOrInsertComputed(flatName(path), () => []);
       items[Number(index)] = { ...setting, path };
-      lists.set(flatName(path), items);
     } else others.push(setting);
   }
   const joined = [...lists.values()].flatMap((sparse) => {

@@ -63,8 +63,7 @@ export async function askModel(
  * endless calls.
  */
 function countCall({ metrics, revision }: Memory, { data, context: { element, job } }: AgentJob): void {
-  const watched = CALLING_JOBS.get(element) ?? new RecentCache<string, Set<string>>(MAX_WATCHED_AGENTS);
-  CALLING_JOBS.set(element, watched);
+  const watched = CALLING_JOBS.getOrInsertComputed(element, () => new RecentCache(MAX_WATCHED_AGENTS));
   const jobs = watched.obtain(`${job.elementInstanceKey} ${revision}`, () => new Set());
   const replaced = jobs.size - Number(jobs.has(job.key));
   const { maxModelCalls } = data.limits;

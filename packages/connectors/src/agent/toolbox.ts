@@ -44,9 +44,7 @@ type Description = ReturnType<typeof readDescription>;
 export function toolboxOf(model: DeployedModel, subProcessId: string): Toolbox {
   const subProcess = model.element(subProcessId);
   if (subProcess?.xml.localName !== 'adHocSubProcess') throw notFound(subProcessId);
-  const toolbox = TOOLBOXES.get(subProcess) ?? buildToolbox(descriptionsOf(model, subProcessId));
-  TOOLBOXES.set(subProcess, toolbox);
-  return toolbox;
+  return TOOLBOXES.getOrInsertComputed(subProcess, () => buildToolbox(descriptionsOf(model, subProcessId)));
 }
 
 function descriptionsOf(model: DeployedModel, id: string): readonly Description[] {

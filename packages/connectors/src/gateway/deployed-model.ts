@@ -50,15 +50,13 @@ export class DeployedModel {
   element(id: string): DeployedElement | undefined {
     const xml = this.#byId.get(id);
     if (xml === undefined) return undefined;
-    const element = this.#elements.get(id) ?? {
+    return this.#elements.getOrInsertComputed(id, () => ({
       id,
       xml,
       model: this,
       inputs: mappingsOf(xml, 'input'),
       properties: propertiesOf(xml),
-    };
-    this.#elements.set(id, element);
-    return element;
+    }));
   }
 }
 

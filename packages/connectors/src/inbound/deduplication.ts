@@ -34,8 +34,7 @@ export function groupElements(elements: readonly InboundElement[]): ReadonlyMap<
     (a, b) => b.definition.version - a.definition.version || (a.id < b.id ? -1 : 1),
   );
   for (const element of sorted) {
-    const groups = byProcess.get(processOf(element.definition)) ?? [];
-    byProcess.set(processOf(element.definition), groups);
+    const groups = byProcess.getOrInsertComputed(processOf(element.definition), () => []);
     const fitting = groups.filter(([first]) => mayJoin(element, first));
     const group = fitting.find((each) => each.some(({ id }) => id === element.id)) ?? fitting[0];
     if (group === undefined) groups.push([element]);

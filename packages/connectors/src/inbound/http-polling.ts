@@ -217,8 +217,9 @@ class Poller {
     const properties = new ElementProperties(element.properties, secrets);
     const reference = credentialReferenceOf(source);
     if (reference === undefined) return properties.inputs(REST_INPUTS, variables);
-    const variable = this.#credentials.get(source) ?? services.credentials(reference, tenantId);
-    this.#credentials.set(source, variable);
+    const variable = this.#credentials.getOrInsertComputed(source, () =>
+      services.credentials(reference, tenantId),
+    );
     const credential = await readCredential(reference, variable, secrets);
     secrets.credentials.inInput('authentication', credential.authentication);
     // The stored credential replaces the element's own authentication, so that input is not validated and its secrets are not

@@ -68,9 +68,8 @@ function inboundEventOf(receivers: Receivers, { verdicts, latestDefinitionKey }:
     if (included.has(element.fingerprint)) continue;
     included.add(element.fingerprint);
     const text = receivers.length === 1 ? '' : jsonText(variables);
-    const variant = byVariables.get(text) ?? { fingerprints: [], variables };
+    const variant = byVariables.getOrInsertComputed(text, () => ({ fingerprints: [], variables }));
     variant.fingerprints.push(element.fingerprint);
-    byVariables.set(text, variant);
   }
   const [first, ...variants] = byVariables.values();
   const known = new Set(verdicts.map(({ element }) => element.fingerprint));

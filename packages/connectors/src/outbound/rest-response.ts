@@ -81,9 +81,8 @@ function valueOf(text: string): JsonValue {
 function headersOf({ headers }: HttpResponse): JsonObject {
   const byName = new Map<string, readonly [string, string[]]>();
   for (const [name, value] of headers) {
-    const entry = byName.get(name.toLowerCase()) ?? [name, []];
+    const entry = byName.getOrInsertComputed(name.toLowerCase(), () => [name, []]);
     entry[1].push(value);
-    byName.set(name.toLowerCase(), entry);
   }
   return Object.fromEntries(
     [...byName.values()].map(([name, values]) => [name, values.length === 1 ? values.join() : values]),

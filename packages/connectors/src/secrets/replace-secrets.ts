@@ -32,8 +32,9 @@ export function replaceSecrets(
   secrets: UsedSecrets,
   exempt: readonly string[] = [],
 ): JsonValue {
-  const all = PLACES.get(element) ?? secretPlacesOf(element.inputs, scopeAround(element.xml));
-  PLACES.set(element, all);
+  const all = PLACES.getOrInsertComputed(element, () =>
+    secretPlacesOf(element.inputs, scopeAround(element.xml)),
+  );
   const places = all.filter(({ path }) => path[0] === name);
   if (places.length === 0) return value;
   const candidates = new Map<string, Candidate>();
@@ -96,8 +97,7 @@ function markFloating(candidates: readonly Candidate[], places: readonly SecretP
   for (const [index, candidate] of candidates.entries()) {
     for (const place of floating.filter((each) => appliesTo(each, candidate))) {
       const key = JSON.stringify([candidate.path.slice(0, place.path.length), place.text]);
-      const group = groups.get(key) ?? { places: new Set(), found: new Set() };
-      groups.set(key, group);
+      const group = groups.getOrInsertComputed(key, () => ({ places: new Set(), found: new Set() }));
       group.places.add(place);
       for (const offset of freeOffsets(candidate, place.text)) {
         group.found.add(`${index}:${offset}`);

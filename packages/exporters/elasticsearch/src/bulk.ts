@@ -92,9 +92,8 @@ function refusedRecords(
       });
       return;
     }
-    const group = others.get(type) ?? { count: 0, reason };
+    const group = others.getOrInsertComputed(type, () => ({ count: 0, reason }));
     group.count += 1;
-    others.set(type, group);
   });
   if (others.size === 0) return refused;
   const groups = [...others].map(

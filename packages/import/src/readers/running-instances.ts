@@ -95,9 +95,7 @@ export class RunningInstances {
   }
 
   ensureInstance(key: Key): RunningInstance {
-    const instance = this.#instances.get(key) ?? { key, elements: new Set(), findings: [] };
-    this.#instances.set(key, instance);
-    return instance;
+    return this.#instances.getOrInsertComputed(key, () => ({ key, elements: new Set(), findings: [] }));
   }
 
   ensureElement(key: Key, processInstanceKey: Key): RunningElement {

@@ -114,8 +114,7 @@ class FileSorter {
     if (!Number.isSafeInteger(position) || !(isOfZdb || (Number.isInteger(list) && list > 0))) {
       throw new SyntaxError(`the record in ${place} has no position or no partitionId`);
     }
-    const known = this.#lists.get(list) ?? { partitionId: undefined, lastPosition: 0 };
-    this.#lists.set(list, known);
+    const known = this.#lists.getOrInsertComputed(list, () => ({ partitionId: undefined, lastPosition: 0 }));
     known.partitionId ??= isOfZdb ? partitionByKey(members) : list;
     known.lastPosition = Math.max(known.lastPosition, position);
     this.#spill.add(list, position, `${members.get('valueType')} ${json}`);

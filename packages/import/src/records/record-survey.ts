@@ -129,8 +129,7 @@ export class RecordSurvey {
   }
 
   #addToDay(day: number, record: AnyRecord): void {
-    const known = this.#days.get(day) ?? { seen: new Set(), needed: new Set() };
-    this.#days.set(day, known);
+    const known = this.#days.getOrInsertComputed(day, () => ({ seen: new Set(), needed: new Set() }));
     known.seen.add(record.valueType);
     if (record.recordType === 'EVENT')
       for (const valueType of writtenWith(record)) known.needed.add(valueType);

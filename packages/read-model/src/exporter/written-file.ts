@@ -23,8 +23,7 @@ export class WrittenFile {
     path: string,
     partitionId: number,
   ): { readonly file: WrittenFile; readonly projection: Projection } {
-    const file = openFiles.get(path) ?? new WrittenFile(path, openUnsynced(path));
-    openFiles.set(path, file);
+    const file = openFiles.getOrInsertComputed(path, () => new WrittenFile(path, openUnsynced(path)));
     try {
       completeDocumentReferences(file.database, partitionId);
       const projection = new Projection(file.database, partitionId, file.block);

@@ -1,5 +1,4 @@
 /** Collects SQL statements that are run in the same transaction as the rows are written. */
-import { getOrCreate } from '@grevy/protocol';
 import { CHARACTERS_PER_ROW } from '../limits.js';
 import type { Database, SqlValue, Statement } from '../storage/sqlite.js';
 
@@ -33,7 +32,7 @@ export class PendingStatements {
    * @param sql one of a small set of texts, because each text stays prepared
    */
   prepared<Row = unknown>(sql: string): Statement<Row> {
-    const statement = getOrCreate(this.#prepared, sql, () => this.database.prepare(sql));
+    const statement = this.#prepared.getOrInsertComputed(sql, () => this.database.prepare(sql));
     // The cast is safe, because the same SQL text always selects the same columns.
     return statement as Statement<Row>;
   }

@@ -170,8 +170,7 @@ function variableReader(
     const [name, element, text] = JSON.parse(line) as StoredVariable;
     const values = element === null ? valuesIn(text, pathsByName.get(name)) : [];
     const types = JSON.stringify(element === null ? values : [name, element]);
-    const variable = byTypes.get(types) ?? { id: byTypes.size, values };
-    byTypes.set(types, variable);
+    const variable = byTypes.getOrInsertComputed(types, () => ({ id: byTypes.size, values }));
     if (text.length <= 1) byLine.set(line, variable);
     return variable;
   };

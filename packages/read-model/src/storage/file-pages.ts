@@ -96,8 +96,7 @@ export class FilePages {
     const usual = page - ((page - FIRST_POINTER_MAP) % (Math.floor(this.pageBytes / POINTER_BYTES) + 1));
     const mapPage = usual === lockPage ? usual + 1 : usual;
     if (page <= mapPage || page === lockPage) return undefined;
-    const map = this.#pointerMaps.get(mapPage) ?? this.#read(mapPage);
-    this.#pointerMaps.set(mapPage, map);
+    const map = this.#pointerMaps.getOrInsertComputed(mapPage, () => this.#read(mapPage));
     const offset = (page - mapPage - 1) * POINTER_BYTES;
     return { type: map.readUInt8(offset), parent: map.readUInt32BE(offset + 1) };
   }

@@ -13,8 +13,7 @@ export class PeriodicResults {
    */
   resultOf(request: Request, read: () => Promise<unknown>): Promise<unknown> {
     const id = JSON.stringify(request);
-    const result = this.#results.get(id) ?? read();
-    this.#results.set(id, result);
+    const result = this.#results.getOrInsertComputed(id, read);
     result.catch(() => this.#results.delete(id));
     return result;
   }

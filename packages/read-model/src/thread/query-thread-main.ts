@@ -81,9 +81,7 @@ function countWaiting({ groupId }: ThreadQuery, change: number): void {
 
 function handlerOf(file: string): RequestHandler {
   const open = () => openForReading(file, (length) => (inputLength += length));
-  const handler = handlers.get(file) ?? new RequestHandler(file, open);
-  handlers.set(file, handler);
-  return handler;
+  return handlers.getOrInsertComputed(file, () => new RequestHandler(file, open));
 }
 
 function acceptArrived(): void {

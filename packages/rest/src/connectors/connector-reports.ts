@@ -85,9 +85,8 @@ export class ConnectorReports implements ConnectorReportStore {
     for (;;) {
       const usage = new Map<string, { readonly oldestId: string; size: number }>();
       for (const [id, kept] of this.#byId) {
-        const used = usage.get(kept.reporter) ?? { oldestId: id, size: 0 };
+        const used = usage.getOrInsertComputed(kept.reporter, () => ({ oldestId: id, size: 0 }));
         used.size += sizeOf(kept);
-        usage.set(kept.reporter, used);
       }
       const all = [...usage.values()];
       if (all.reduce((sum, { size }) => sum + size, 0) <= limit) return;

@@ -42,8 +42,7 @@ export async function jobStatistics(
   const { access } = grouping.by === 'error' ? call : call.withAllPermissions();
   for (const count of await readModel.ask('job-statistics', { from, to, jobType, grouping }, access)) {
     const name = nameOf(count);
-    const counts = groups.get(name) ?? new JobCounts();
-    groups.set(name, counts);
+    const counts = groups.getOrInsertComputed(name, () => new JobCounts());
     counts.add(count);
   }
   return groups;

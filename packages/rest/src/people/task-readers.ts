@@ -88,8 +88,6 @@ export class TaskReaders {
   }
 
   #remembered(name: string, holders: () => readonly Holder[]): ReadonlySet<string> {
-    const usernames = this.#usernames.get(name) ?? this.directory.usersOf(holders());
-    this.#usernames.set(name, usernames);
-    return usernames;
+    return this.#usernames.getOrInsertComputed(name, () => this.directory.usersOf(holders()));
   }
 }

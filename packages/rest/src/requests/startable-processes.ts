@@ -43,8 +43,7 @@ async function canStartByHand(
   readModel: ReadModel,
   { access, services }: Call,
 ): Promise<boolean> {
-  const checked = checkedVersions.get(services) ?? new Map<string, CheckedVersion>();
-  checkedVersions.set(services, checked);
+  const checked = checkedVersions.getOrInsertComputed(services, () => new Map<string, CheckedVersion>());
   const process = `${tenantId} ${processDefinitionId}`;
   const known = checked.get(process);
   if (known?.processDefinitionKey === processDefinitionKey) return known.hasNoneStart;

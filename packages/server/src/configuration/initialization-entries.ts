@@ -121,8 +121,7 @@ function entriesOf(
       if (raw !== '' || prefix !== '') unknownNames.push(name);
       continue;
     }
-    const entry = entries.get(relaxed(place.label)) ?? new Entry(place.label);
-    entries.set(relaxed(place.label), entry);
+    const entry = entries.getOrInsertComputed(relaxed(place.label), () => new Entry(place.label));
     // If one string is given for a whole list, split it at commas. A single list item is not split, because it may be an LDAP
     // name, which contains commas.
     const isJoined = typeof raw === 'string' && place.field.endsWith('s') && !place.isItem;

@@ -6,7 +6,7 @@ import { type ObjectFolder, type ObjectStorage, StorageError } from '@grevy/rest
 import { sleep } from '@grevy/runtime';
 import { callBroker } from '../cluster/call-broker.js';
 import { DOCUMENT_FAILOVER_TIMEOUT_MS, DOCUMENT_RETRY_DELAY_MS, DOCUMENT_SPACE_CHECK } from '../limits.js';
-import { fromBase64, type StorageRequest, type StorageResponse, toBase64 } from './storage-requests.js';
+import type { StorageRequest, StorageResponse } from './storage-requests.js';
 
 export class ClusterStorage implements ObjectStorage {
   /** For each broker's node ID, the reason that it last gave for having no space. */
@@ -21,17 +21,17 @@ export class ClusterStorage implements ObjectStorage {
 
   async create(folder: ObjectFolder, name: string, bytes: Uint8Array): Promise<boolean> {
     await this.#checkSpaceOfHolders();
-    const { isCreated } = await this.#ask({ method: 'create', folder, name, bytes: toBase64(bytes) });
+    const { isCreated } = await this.#ask({ method: 'create', folder, name, bytes: bytes.toBase64() });
     return isCreated === true;
   }
 
   async read(folder: ObjectFolder, name: string): Promise<Uint8Array | undefined> {
     const { bytes } = await this.#ask({ method: 'read', folder, name });
-    return bytes === undefined ? undefined : fromBase64(bytes);
+    return bytes === undefined ? undefined : Buffer.from(bytes, 'base64');
   }
 
   async remove(folder: ObjectFolder, name: string, expected?: Uint8Array): Promise<void> {
-    await this.#ask({ method: 'remove', folder, name, expected: expected && toBase64(expected) });
+    await this.#ask({ method: 'remove', folder, name, expected: expected?.toBase64() });
   }
 
   async list(folder: ObjectFolder): Promise<readonly string[]> {

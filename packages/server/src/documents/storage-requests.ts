@@ -37,29 +37,27 @@ export async function answerStorageRequest(
       try {
         storage.checkSpace?.();
         if (request.method === 'check-space') return {};
-        return { isCreated: await storage.create(folder, request.name, fromBase64(request.bytes)) };
+        return {
+          isCreated: await storage.create(folder, request.name, Buffer.from(request.bytes, 'base64')),
+        };
       } catch (error) {
         if (error instanceof StorageError && error.reason === 'full') return { full: error.message };
         throw error;
       }
     case 'read': {
       const bytes = await storage.read(folder, request.name);
-      return { bytes: bytes && toBase64(bytes) };
+      return { bytes: bytes?.toBase64() };
     }
     case 'remove': {
       const { name, expected } = request;
-      await storage.remove(folder, name, expected === undefined ? undefined : fromBase64(expected));
+      await storage.remove(
+        folder,
+        name,
+        expected === undefined ? undefined : Buffer.from(expected, 'base64'),
+      );
       return {};
     }
     case 'list':
       return { names: await storage.list(folder) };
   }
-}
-
-export function toBase64(bytes: Uint8Array): string {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).toString('base64');
-}
-
-export function fromBase64(text: string): Uint8Array {
-  return Buffer.from(text, 'base64');
 }

@@ -30,8 +30,10 @@ export function stepAwaiter(
     if (key === undefined) throw notFound();
     const id = partitionOfKey(key);
     if (id < 1 || id > (bus.topology()?.partitionsCount ?? Infinity)) throw notFound();
-    const steps = partitions.get(id) ?? new PartitionSteps(id, readModel, () => askLeader(id), runtime);
-    partitions.set(id, steps);
+    const steps = partitions.getOrInsertComputed(
+      id,
+      () => new PartitionSteps(id, readModel, () => askLeader(id), runtime),
+    );
     const result = await steps
       .wait({ ...request, processInstanceKey: keyToText(key) }, access, signal)
       .catch((error: unknown) => {

@@ -31,8 +31,7 @@ export async function tokenGuardOf(context: ListenerContext): Promise<Guard> {
     input.optional(input.list(input.text), []),
   );
   if (required.length > 0) properties.requireExpression(PERMISSIONS);
-  const keys = KEY_SETS.get(context) ?? keySetOf(context, jose);
-  KEY_SETS.set(context, keys);
+  const keys = KEY_SETS.getOrInsertComputed(context, () => keySetOf(context, jose));
   const checks = { requiredClaims: ['exp'], ...(issuer && { issuer }), ...(audience && { audience }) };
   return {
     headers: ['authorization'],

@@ -73,9 +73,7 @@ export class ExportThread {
 
   #loopOf(partitionId: number): ExportLoop {
     const index = partitionId % MAX_CONNECTIONS;
-    const loop = this.#loops.get(index) ?? new ExportLoop(this.settings, this.send);
-    this.#loops.set(index, loop);
-    return loop;
+    return this.#loops.getOrInsertComputed(index, () => new ExportLoop(this.settings, this.send));
   }
 
   #exporterOf(database: Database, partitionId: number): PartitionExport {

@@ -270,14 +270,12 @@ class BundleCheck {
   #tallyOf({ bpmnProcessId, tenantId }: Hierarchy): ProcessTally {
     const id = `${tenantId} ${bpmnProcessId}`;
     const verdicts = { exact: 0, derived: 0, rejected: 0, skipped: 0 };
-    const tally = this.#processes.get(id) ?? {
+    return this.#processes.getOrInsertComputed(id, () => ({
       bpmnProcessId,
       tenantId,
       verdicts,
       findings: this.#newGroups(),
-    };
-    this.#processes.set(id, tally);
-    return tally;
+    }));
   }
 
   #newGroups(): FindingGroups {

@@ -65,8 +65,11 @@ export class FindingGroups {
     const text = key === undefined ? undefined : keyToText(key);
     for (const finding of findings) {
       const id = `${finding.verdict} ${finding.kind} ${finding.remedy}`;
-      const group = this.#groups.get(id) ?? { first: finding, reasons: new Set<string>(), keys: [] };
-      this.#groups.set(id, group);
+      const group = this.#groups.getOrInsertComputed(id, () => ({
+        first: finding,
+        reasons: new Set<string>(),
+        keys: [],
+      }));
       if (group.reasons.size < MAX_REASONS_PER_FINDING || text === undefined)
         group.reasons.add(finding.reason);
       if (text !== undefined && group.keys.at(-1) !== text) group.keys.push(text);

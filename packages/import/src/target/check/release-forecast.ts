@@ -47,8 +47,7 @@ export class ReleaseForecaster {
       counts.userTasks++;
     else if (type === 'JOB') {
       const { state, value: job } = value;
-      const ofType = this.#jobTypes.get(job.type) ?? { activatable: 0, activated: 0 };
-      this.#jobTypes.set(job.type, ofType);
+      const ofType = this.#jobTypes.getOrInsertComputed(job.type, () => ({ activatable: 0, activated: 0 }));
       const isTimedOut = state === 'ACTIVATED' && job.deadline <= this.nowMs;
       const isRetried =
         state === 'FAILED' && job.retries > 0 && job.recurringTime >= 0 && job.recurringTime <= this.nowMs;

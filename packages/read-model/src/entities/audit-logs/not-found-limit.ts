@@ -40,8 +40,6 @@ export class NotFoundLimit {
     const period = Math.floor(timestampMs / NOT_FOUND_PERIOD_MS);
     if (period !== this.#period) this.#byActor.clear();
     this.#period = period;
-    const tally = this.#byActor.get(actor) ?? { count: 0, summary: undefined };
-    this.#byActor.set(actor, tally);
-    return tally;
+    return this.#byActor.getOrInsertComputed(actor, () => ({ count: 0, summary: undefined }));
   }
 }

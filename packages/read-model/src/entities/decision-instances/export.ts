@@ -1,5 +1,5 @@
 /** The exported columns of evaluated decisions. */
-import { FULL_ACCESS, getOrCreate } from '@grevy/protocol';
+import { FULL_ACCESS } from '@grevy/protocol';
 import {
   type ExportContext,
   type ExportedValue,
@@ -88,9 +88,8 @@ export const DECISION_INSTANCE_EXPORT = {
 };
 
 function exposureIn(context: ExportContext, names: MaskedNames, key: string, decisionId: string): Exposure {
-  const known = exposures.get(context) ?? new Map<string, Exposure>();
-  exposures.set(context, known);
-  return getOrCreate(known, key, () => {
+  const known = exposures.getOrInsertComputed(context, () => new Map<string, Exposure>());
+  return known.getOrInsertComputed(key, () => {
     const file = definitionResource(context.database, { kind: 'decision-definitions', key }, FULL_ACCESS);
     return exposureOfDecision(file?.content ?? '', decisionId, names);
   });

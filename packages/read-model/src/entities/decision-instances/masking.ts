@@ -50,8 +50,7 @@ export async function maskedDecisions(
     let exposure = exposures.get(key);
     if (exposure === undefined) {
       const xml = await unmasked.decisionFile(key);
-      const file = files.get(xml) ?? maskedFileOf(xml, names);
-      files.set(xml, file);
+      const file = files.getOrInsertComputed(xml, () => maskedFileOf(xml, names));
       exposure = exposureOf(row.decisionDefinitionId, file, names);
       exposures.set(key, exposure);
     }

@@ -24,8 +24,7 @@ export class FinishedCounts {
    * @param hour the number of hours since 1970
    */
   add(process: number, hour: number, count = 1): void {
-    const hours = this.#added.get(process) ?? new Map<number, number>();
-    this.#added.set(process, hours);
+    const hours = this.#added.getOrInsertComputed(process, () => new Map<number, number>());
     hours.set(hour, (hours.get(hour) ?? 0) + count);
   }
 

@@ -1,5 +1,4 @@
 /** Finds the element instance that has received each message and each signal of an instance. */
-import { getOrCreate } from '@grevy/protocol';
 import { NoteKind } from '../../entities/instance-notes/row.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -59,7 +58,7 @@ export class Arrivals {
   }
 
   #of(instance: number): OfInstance {
-    return getOrCreate(this.#known, instance, () => {
+    return this.#known.getOrInsertComputed(instance, () => {
       const all = this.database.prepare<Arrival>(ARRIVALS).all(instance);
       const receivers = all.length === 0 ? [] : this.database.prepare<Receiver>(RECEIVERS).all(instance);
       return { all, byReceiver: paired(all, receivers) };

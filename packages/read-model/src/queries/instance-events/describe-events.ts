@@ -51,8 +51,7 @@ export function describeEvents(
       // the query asks for `allSteps`.
       const areCopies = source === 'start' && instance.parent !== null;
       const shown = allSteps ? writes : writes.filter(({ isInput }) => !isInput && !areCopies);
-      const removed = removals.get(instance.key) ?? removalsIn(database, instance.key);
-      removals.set(instance.key, removed);
+      const removed = removals.getOrInsertComputed(instance.key, () => removalsIn(database, instance.key));
       return {
         writes: withRemovals(shown, removed, source === 'audit' ? row.key : undefined),
         isByHand: facts.kind === 'VARIABLES_SET',

@@ -145,8 +145,7 @@ function ofPeriod(
     const row = selectElements.get(nowMs, key);
     const [durations, waits] = [numbersIn(row?.durations), numbersIn(row?.waits)];
     numbersIn(row?.elements).forEach((element, index) => {
-      const histograms = byElement.get(element) ?? { finished: [], waiting: [] };
-      byElement.set(element, histograms);
+      const histograms = byElement.getOrInsertComputed(element, () => ({ finished: [], waiting: [] }));
       addTo(
         histograms[waits[index] === 1 ? 'waiting' : 'finished'],
         durationBucket(durations[index] ?? 0),

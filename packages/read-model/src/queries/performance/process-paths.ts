@@ -83,13 +83,12 @@ function processPaths(database: Database, query: ProcessPathsQuery, access: Acce
     // Duplicates are removed, because a migrated instance may have taken the same flow in several versions.
     const sequenceFlowIds = [...new Set(JSON.parse(row.flows) as readonly string[])];
     const identity = identityOf(sequenceFlowIds);
-    const path = paths.get(identity) ?? {
+    const path = paths.getOrInsertComputed(identity, () => ({
       sequenceFlowIds,
       processInstanceKey: keyToText(key as Key),
       processDefinitionKey: keyToText(definition as Key),
       durations: [],
-    };
-    paths.set(identity, path);
+    }));
     addTo(path.durations, durationBucket(row.durationMs), 1);
     sampledInstances += 1;
     rows += sequenceFlowIds.length;

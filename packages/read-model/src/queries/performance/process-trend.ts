@@ -56,8 +56,7 @@ function processTrend(database: Database, query: ProcessTrendQuery, access: Acce
     const ofVersion = noTotals();
     for (const count of counts) {
       const firstHour = count.hour - ((count.hour - fromHour) % intervalHours);
-      const ofInterval = byFirstHour.get(firstHour) ?? noTotals();
-      byFirstHour.set(firstHour, ofInterval);
+      const ofInterval = byFirstHour.getOrInsertComputed(firstHour, noTotals);
       tally(ofInterval, count);
       tally(ofVersion, count);
     }

@@ -61,8 +61,7 @@ const cachedDeadlines = new WeakMap<Database, BoundedMap<number, string>>();
 
 /** Returns the deadline of a version, or an empty string if it has no valid deadline. */
 function deadlineOf(database: Database, key: number, processId: string): string {
-  const cache = cachedDeadlines.get(database) ?? new BoundedMap<number, string>(MAX_CACHED_DEADLINES);
-  cachedDeadlines.set(database, cache);
+  const cache = cachedDeadlines.getOrInsertComputed(database, () => new BoundedMap(MAX_CACHED_DEADLINES));
   const cached = cache.get(key);
   if (cached !== undefined) return cached;
   const file = database

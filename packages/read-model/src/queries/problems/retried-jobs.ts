@@ -57,11 +57,8 @@ export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }
   // The hashes of the failure causes are cached by error message. During an outage many jobs have the same message, and deriving
   // a cause from it costs more than reading a job.
   const hashes = new Map<string, string>();
-  const causeHashOf = (message: string) => {
-    const hash = hashes.get(message) ?? causeIdOf(causeOf(message));
-    hashes.set(message, hash);
-    return hash;
-  };
+  const causeHashOf = (message: string) =>
+    hashes.getOrInsertComputed(message, () => causeIdOf(causeOf(message)));
   return database
     .prepare<GroupRow>(
       `SELECT ${JOB_COLUMNS}, j.*
