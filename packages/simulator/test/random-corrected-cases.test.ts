@@ -7,6 +7,6 @@ import { checkCorrectedCases } from '../src/explorer/oracles/corrections/right-f
 
 it('a corrected case goes on like one that was right from the start', async () => {
   const dice = new Dice(seededRandom(Number(process.env['GREVY_SEED']) || 1));
-  for (let left = Number(process.env['GREVY_RANDOM_RUNS'] ?? 6); left > 0; left--)
+  for (let left = Number(process.env['GREVY_RANDOM_RUNS'] ?? 60); left > 0; left--)
     await expect(checkCorrectedCases(dice)).resolves.toBeUndefined();
 }, 280_000);
