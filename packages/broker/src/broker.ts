@@ -5,6 +5,7 @@ import type { Bus, Channel, ClusterTopology, CommandRequest, CommandTarget, Runt
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { type ConfigurationSource, type ConfigurationStore, isCopy } from '@grevy/scaling';
 import { AdjustableClock } from './adjustable-clock.js';
+import { ANY_SEQUENCE, probeTo } from './core/command-exchange.js';
 import type { BrokerLogger } from './broker-logger.js';
 import { DataDirectory } from './data-directory/data-directory.js';
 import { networkFileSystemOf } from './data-directory/network-file-system.js';
@@ -120,6 +121,7 @@ export class Broker {
       topology: () => this.#topology(),
       post: (command) => this.#deliver(command),
     });
+    options.cluster?.links.onReconnect?.((partitionId) => this.#retransmitTo(partitionId));
   }
 
   get bus(): Bus & CommandTarget {
@@ -337,6 +339,12 @@ export class Broker {
   #send(command: CommandRequest): void {
     const links = this.options.links ?? this.options.cluster?.links ?? DIRECT_LINKS;
     links.carry(command, (arrived) => this.#deliver(arrived));
+  }
+
+  /** Commands that were lost with a partition's leader must not wait for their backoff, because a response may wait for them. */
+  #retransmitTo(receiverId: number): void {
+    for (const { partitionId } of this.partitions)
+      if (partitionId !== receiverId) this.#deliver(probeTo(partitionId, receiverId, ANY_SEQUENCE));
   }
 
   #deliver(command: CommandRequest): void {

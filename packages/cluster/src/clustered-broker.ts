@@ -77,6 +77,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
       carry: (command, deliver) => {
         if (!bus.post(command)) deliver(command);
       },
+      onReconnect: (listener) => bus.onReconnect(listener),
     },
     onProgress: presence.keepAlive.onProgress,
     joined(own) {

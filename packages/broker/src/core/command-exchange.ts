@@ -31,6 +31,8 @@ import type { Moment } from './moment.js';
 
 /** The sequence number that marks a probe. No real command has this number. */
 const PROBE_SEQUENCE = 0;
+/** A probe that names any missing command gets all unacknowledged ones. */
+export const ANY_SEQUENCE = 1;
 
 interface Peer {
   readonly partitionId: number;
@@ -91,7 +93,7 @@ export class CommandExchange {
     const peer = this.#peerOf(delivery.fromPartitionId);
     if (delivery.kind === 'command' && delivery.sequence === PROBE_SEQUENCE) {
       peer?.receiver.acknowledgeNow(at);
-      if (delivery.previousSequence > 0) peer?.sender.rewind();
+      if (delivery.previousSequence > 0) peer?.sender.retransmit();
     } else if (delivery.kind === 'command') {
       peer?.receiver.receive({ ...command, delivery }, at, (next) => accept(next, next.delivery));
     } else {

@@ -92,7 +92,7 @@ export class OutboxSender {
   /** Sends as many commands as fit into the window. After a timeout, it starts again at the first unacknowledged command. */
   transmit(at: Moment, send: (command: CommandRequest) => void): void {
     if (this.#inFlight > 0 && this.#timeout?.restMs(at) === 0) {
-      this.rewind();
+      this.#rewind();
       this.#timeouts += 1;
     }
     if (this.#inFlight === 0 && this.#canSend)
@@ -103,8 +103,13 @@ export class OutboxSender {
     while (this.#canSend) send(this.#next());
   }
 
-  /** Makes the next `transmit` send all unacknowledged commands again. */
-  rewind(): void {
+  /** Makes the next `transmit` send all unacknowledged commands again, to a receiver that is known to be reachable. */
+  retransmit(): void {
+    this.#rewind();
+    this.#timeouts = 0;
+  }
+
+  #rewind(): void {
     this.#sentIndex = this.#acknowledgedIndex;
     this.#bytesInFlight = 0;
   }
