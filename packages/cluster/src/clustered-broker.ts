@@ -26,7 +26,7 @@ export interface ClusteredBrokerOptions extends Pick<ReplicaDependencies, 'mayJo
     Partial<Pick<Cluster, 'hasCaughtUp' | 'keepReplicas' | 'streams' | 'appliedVersion' | 'storeReports'>> & {
       readonly configuration: ConfigurationSource & Partial<Pick<Cluster['configuration'], 'heardOf'>>;
     };
-  readonly settings: Pick<ClusterSettings, 'nodeId'>;
+  readonly settings: Pick<ClusterSettings, 'nodeId' | 'credentials'>;
   readonly broker: JoiningBroker;
   /** A unique ID for this start of the broker, made of letters and digits. */
   readonly member: string;
@@ -83,7 +83,8 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     joined(own) {
       channels.accept(own.serve);
       bus.joined(own.bus);
-      const identity = { nodeId, version, host, port, shape, route: options.route };
+      const requiresCredentials = settings.credentials === 'required' || undefined;
+      const identity = { nodeId, version, host, port, shape, route: options.route, requiresCredentials };
       const { electionTimeoutMs } = leadership;
       const membership = presence.join(
         {

@@ -10,6 +10,7 @@ import { MemberChannels } from './bus/member-channels.js';
 import { partitionStalls } from './bus/partition-stalls.js';
 import type { ClusterChannel } from './cluster-channel.js';
 import { rebalance } from './roles/membership.js';
+import type { NodeHeartbeat } from './roles/node-heartbeat.js';
 
 export interface ClusteredGateway {
   readonly bus: Bus & CommandTarget;
@@ -28,12 +29,13 @@ export interface ClusteredGatewayOptions {
   readonly logger: Pick<BrokerLogger, 'error' | 'warn' | 'info'>;
   /** Returns why the brokers do not let this gateway in, if that is known. */
   readonly refusal?: () => string | undefined;
+  readonly isUsable?: (broker: NodeHeartbeat) => boolean;
 }
 
 export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGateway {
   const { member, channel, runtime, logger } = options;
   const channels = new MemberChannels(options);
-  const view = new ClusterView(channel, runtime);
+  const view = new ClusterView(channel, runtime, options.isUsable);
   const bus = new ClusterBus({ view, channels, runtime });
   const requests = new BrokerRequests({ member, channel, view, runtime });
   const check = () => partitionStalls(view, member, options.refusal?.());

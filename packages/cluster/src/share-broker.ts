@@ -52,7 +52,8 @@ export async function shareBroker(
     joined(own) {
       broker = own;
       channels.accept(own.serve);
-      const identity = { nodeId, version, host, port, shape };
+      const requiresCredentials = settings.credentials === 'required' || undefined;
+      const identity = { nodeId, version, host, port, shape, requiresCredentials };
       const membership = presence.join({ ...identity, configuration: own.configuration }, own.syncMs);
       const addPartitions = () => {
         for (const partitionId of partitionsToOpen(own.configuration.current, nodeId)) {

@@ -25,6 +25,15 @@ export function requiresCredentials(configuration: Configuration): boolean {
   return mode === 'identity' || (mode !== 'none' && !isUnprotected);
 }
 
+/** Returns undefined if the settings waive credentials on purpose. */
+export function credentialsOf(configuration: Configuration): 'required' | 'unstated' | undefined {
+  if (requiresCredentials(configuration)) return 'required';
+  const isStated = ([MODE, METHOD] as const).some(
+    (name) => configuration.given(SETTINGS[name]) !== undefined,
+  );
+  return isStated || authenticationModeOf(configuration) !== 'none' ? undefined : 'unstated';
+}
+
 export function checksTenants(configuration: Configuration): boolean {
   return (
     configuration.value(SETTINGS['zeebe.broker.gateway.multiTenancy.enabled']) ||

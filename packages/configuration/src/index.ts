@@ -1,5 +1,10 @@
 /** Every setting of the Grevy server, and how files, environment and flags become one checked configuration. */
-export { authenticationModeOf, checksTenants, requiresCredentials } from './authentication-mode.js';
+export {
+  authenticationModeOf,
+  checksTenants,
+  credentialsOf,
+  requiresCredentials,
+} from './authentication-mode.js';
 export { Configuration, type GivenValue } from './configuration.js';
 export { ConfigurationError } from './configuration-error.js';
 export { configuredDefaultBackoff, configuredJobPolicies, jobDurationNotices } from './job-policies.js';

@@ -70,6 +70,8 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly member: string;
   /** Whether the broker belongs to a copy of a cluster that was restored from a backup. */
   readonly isCopy?: true;
+  /** Whether the broker's settings require credentials from clients. Releases before 2.0 omit this. */
+  readonly requiresCredentials?: true | undefined;
   readonly version: string;
   /** The address that is advertised to clients. */
   readonly host: string;

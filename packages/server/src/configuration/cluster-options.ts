@@ -2,7 +2,13 @@
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
-import { ConfigurationError, sectionsOf, SETTINGS, type Configuration } from '@grevy/configuration';
+import {
+  ConfigurationError,
+  credentialsOf,
+  sectionsOf,
+  SETTINGS,
+  type Configuration,
+} from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
 import { decodeText } from '@grevy/protocol/text';
 import { existingNatsOptions } from './existing-nats-options.js';
@@ -78,6 +84,7 @@ function common(configuration: Configuration) {
   const nextSecret = configuration.value(SETTINGS['grevy.cluster.nextSecret']);
   const natsServer = configuration.value(SETTINGS['grevy.nats.server']);
   return {
+    credentials: credentialsOf(configuration),
     maxMessageSize: configuration.value(SETTINGS['zeebe.broker.network.maxMessageSize']),
     ...(secret === undefined ? {} : { secret }),
     ...(secretFile === undefined ? {} : { secretFile }),
