@@ -70,6 +70,8 @@ export class StreamReplica implements Replica {
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
   #following: PartitionFollower | undefined;
+  /** The position at which this replica began to step down. Gateways need a position to tag what they still send to it. */
+  #lastLedPosition: number | undefined;
   /** The first position of the log that the newest backup's checkpoint needs. */
   #backupPosition = 1;
 
@@ -140,7 +142,7 @@ export class StreamReplica implements Replica {
       },
       load: () => this.#load(),
       neededPosition: () => this.#compactionBound.ownPosition,
-      position: () => processing.leader?.confirmedPosition,
+      position: () => processing.leader?.confirmedPosition ?? this.#lastLedPosition,
       isUnhealthy: () => this.isHeldUp || processing.leader?.health === 'UNHEALTHY',
       transfer: () => state.transfers.running[0],
       featureLevel: () => processing.leader?.engine.state.featureLevel.current,
@@ -372,6 +374,7 @@ export class StreamReplica implements Replica {
   #leads(partition: Partition | undefined): void {
     this.#logMonitor?.stop();
     this.#logMonitor = undefined;
+    this.#lastLedPosition = this.#options.processing.leader?.confirmedPosition ?? this.#lastLedPosition;
     this.#options.processing.setLeader(partition);
     this.exporting.leads(partition !== undefined);
     this.#compaction?.stop();

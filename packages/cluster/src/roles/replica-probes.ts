@@ -15,7 +15,7 @@ export function readProbes(
   role: ReplicaRole,
 ): Pick<PartitionHeartbeat, Value | Fault> {
   const neededPosition = probes.neededPosition?.();
-  const position = probes.position?.();
+  const position = role === 'leader' ? probes.position?.() : undefined;
   const transfer = probes.transfer?.();
   const featureLevel = probes.featureLevel?.();
   return {

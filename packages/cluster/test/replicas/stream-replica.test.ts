@@ -388,6 +388,18 @@ it.each(['before its start', 'while it loads'])(
   },
 );
 
+it('a leader announces its position for as long as it calls itself the leader', async () => {
+  const { open, heartbeat, clock } = await broker();
+  const { host } = await open();
+  const drained = Promise.withResolvers();
+  Object.assign(host.leader, { confirmedPosition: 3, drain: () => drained.promise });
+  const closed = host.close();
+  await clock.until(() => host.leader === undefined);
+  expect(heartbeat()).toMatchObject({ role: 'leader', position: 3 });
+  drained.resolve();
+  await clock.resultOf(closed);
+});
+
 const DAMAGE = new CheckpointCorruptionError('state', 'bad page');
 
 it.each([
