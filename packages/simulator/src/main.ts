@@ -1,7 +1,7 @@
 /**
  * `npm run simulate`: runs many seeds, prints the failing ones, and exits with code 1 if there are any. It simulates a shared log
  * by default, whole clusters with `--cluster`, failovers under clients that never retry with `--failovers`, and changes of a
- * cluster's configuration with `--scaling`.
+ * cluster's configuration with `--scaling`. `--busy-scaling` runs these changes under many clients that never retry.
  */
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
@@ -18,6 +18,7 @@ const { values } = parseArgs({
     workers: { type: 'string', default: String(availableParallelism()) },
     cluster: { type: 'boolean', default: false },
     failovers: { type: 'boolean', default: false },
+    'busy-scaling': { type: 'boolean', default: false },
     scaling: { type: 'boolean', default: false },
   },
 });
@@ -28,13 +29,15 @@ const [first, count, threads] = [values.first, values.seeds, values.workers].map
 ];
 if (![first, count, threads].every(Number.isSafeInteger) || count < 1 || threads < 1) {
   console.error(
-    'Usage: npm run simulate -- [--cluster | --failovers | --scaling] [--first SEED] [--seeds COUNT] [--workers COUNT]\n' +
+    'Usage: npm run simulate -- [--cluster | --failovers | --scaling | --busy-scaling] [--first SEED] [--seeds COUNT] [--workers COUNT]\n' +
       'Workers are threads; by default there is one for each processor.',
   );
   process.exit(2);
 }
 
-const simulation = (['cluster', 'failovers', 'scaling'] as const).find((name) => values[name]);
+const simulation = (['cluster', 'failovers', 'scaling', 'busy-scaling'] as const).find(
+  (name) => values[name],
+);
 const totals = new Map<string, number>();
 const failed: number[] = [];
 let ended = 0;

@@ -4,9 +4,9 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { simulateCluster } from './cluster-simulation.js';
 import { simulateFailovers } from './failovers/failover-simulation.js';
 import { simulateLog } from './log-simulation.js';
-import { simulateScaling } from './scaling/scaling-simulation.js';
+import { simulateBusyScaling, simulateScaling } from './scaling/scaling-simulation.js';
 
-export type SimulationName = 'cluster' | 'failovers' | 'log' | 'scaling';
+export type SimulationName = 'busy-scaling' | 'cluster' | 'failovers' | 'log' | 'scaling';
 
 export interface SeedTask {
   readonly simulation: SimulationName;
@@ -19,6 +19,7 @@ export type SeedOutcome = { readonly seed: number } & (
 );
 
 const SIMULATIONS: Record<SimulationName, (seed: number) => Promise<object>> = {
+  'busy-scaling': simulateBusyScaling,
   cluster: simulateCluster,
   failovers: simulateFailovers,
   log: simulateLog,

@@ -5,9 +5,11 @@
  * the configuration, that all confirmed work ends once, that a client without retries notices nothing (unretried-client.ts),
  * that every partition gets new instances, and that replicas converge.
  */
+import { clusteredGateway } from '@grevy/cluster';
 import { messageOf } from '@grevy/protocol/message-of';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import {
+  brokerOf,
   isChanging,
   isRefusal,
   partitionOf,
@@ -25,8 +27,9 @@ import { SimulatedBrokers } from '../simulated-brokers.js';
 import { SimulatedNetwork } from '../simulated-channel.js';
 import { SimulatedClients } from '../simulated-clients.js';
 import { SimulatedProcess } from '../simulated-process.js';
+import { ChangesUnderRequests, type ChangeCounts } from './changes-under-requests.js';
 import { brokenInvariant } from './configuration-invariants.js';
-import { crashOf, scenarioOf, type Crash, type Scenario } from './scenarios.js';
+import { busyScenarioOf, crashOf, scenarioOf, type Crash, type Scenario } from './scenarios.js';
 import { simulatedCoordinator } from './simulated-coordinator.js';
 import { SimulatedPlacement } from './simulated-placement.js';
 
@@ -41,6 +44,13 @@ const LONGEST_ORDER_PAUSE_MS = 5000;
 const LONGEST_DOWNTIME_MS = 6000;
 /** The share of runs in which the coordinator also hangs for a while, and then continues with an outdated view. */
 const HANGING_COORDINATORS = 0.25;
+/** The longest delays of messages and syncs from which a busy run draws. */
+const BUSY_DELAYS_MS = [2, 20, 60];
+const BUSY_GATEWAYS = ['busy1', 'busy2'];
+const BUSY_LANES = 3;
+/** How long a busy run works before and after its change. Leaders still move after the end, because the last step rebalances. */
+const BUSY_MARGIN_MS = 3000;
+const QUIET = { error: () => undefined, warn: () => undefined, info: () => undefined };
 
 export interface ScalingSimulationResult {
   readonly steps: number;
@@ -56,17 +66,23 @@ export interface ScalingSimulationResult {
  * Runs the simulation. The same seed always gives the same run.
  * @throws {Error} if an invariant is violated
  */
-export async function simulateScaling(seed: number): Promise<ScalingSimulationResult> {
-  const scenario = scenarioOf(seed);
-  return new SimulatedChange(seed, scenario).run().catch((error: unknown) => {
-    throw new Error(`${scenario.name}: ${messageOf(error)}`, {
-      cause: error,
-    });
-  });
+export function simulateScaling(seed: number): Promise<ScalingSimulationResult> {
+  return new SimulatedChange(seed, scenarioOf(seed)).run();
+}
+
+/**
+ * Runs the simulation under so many open requests that it tests the law of failovers (ADR 120) wherever a leader moves.
+ * @throws {Error} if the law is broken, or an invariant is violated
+ */
+export async function simulateBusyScaling(seed: number): Promise<ScalingSimulationResult & ChangeCounts> {
+  const change = new SimulatedChange(seed, busyScenarioOf(seed));
+  return { ...(await change.run()), ...change.underRequests.counts };
 }
 
 class SimulatedChange {
+  readonly underRequests: ChangesUnderRequests;
   readonly #runtime: VirtualRuntime;
+  readonly #network: SimulatedNetwork;
   readonly #outside: SimulatedProcess;
   readonly #brokers: SimulatedBrokers;
   readonly #placement: SimulatedPlacement;
@@ -85,7 +101,7 @@ class SimulatedChange {
   ) {
     const { dimensions, request, started } = scenario;
     const runtime = (this.#runtime = new VirtualRuntime({ seed, startMs: START_MS }));
-    const network = new SimulatedNetwork(runtime);
+    const network = (this.#network = new SimulatedNetwork(runtime));
     this.#outside = new SimulatedProcess(runtime);
     this.#failed = new Promise((_, reject) => {
       this.#fail = reject;
@@ -96,6 +112,7 @@ class SimulatedChange {
     this.#brokers = new SimulatedBrokers(size, runtime, network, this.#fail, (broker) =>
       this.#coordinators.set(broker.nodeId, simulatedCoordinator(broker, this.#brokers, this.#placement)),
     );
+    this.underRequests = new ChangesUnderRequests(this.#brokers, dimensions.clusterSize);
     this.#placement = new SimulatedPlacement(this.#brokers, runtime, this.#fail);
     this.#clients = new SimulatedClients('gateway', runtime, network);
     this.#events = new ConfirmedEvents(
@@ -113,7 +130,9 @@ class SimulatedChange {
       this.#runtime,
       Promise.race([this.#change(), this.#failed]),
       10 * LONGEST_WAIT_MS,
-    );
+    ).catch((cause: unknown) => {
+      throw new Error(`${this.scenario.name}: ${messageOf(cause)}`, { cause });
+    });
     return {
       steps,
       versions: this.#brokers.configuration.newest.version - 1,
@@ -125,21 +144,42 @@ class SimulatedChange {
 
   /** Runs the change under load with its crash, checks the result, and returns the number of planned steps. */
   async #change(): Promise<number> {
-    const { request, lostBrokerId, after } = this.scenario;
+    const { request, lostBrokerId, isBusy = false, isUndisturbed = false } = this.scenario;
     await this.#clients.deploy();
     const limited =
       request.partitionCount === undefined ? undefined : await this.#clients.startLimitedJobs(this.#events);
     const { gateway, process } = this.#clients;
     const { records } = this.#events;
-    const unretried = new UnretriedClient('once', gateway.bus, process, records, new Set(), this.#fail);
+    const runs = new Set<string>();
+    const unretried = new UnretriedClient('once', gateway.bus, process, records, runs, this.#fail);
     await unretried.deploy();
     const ordering = Promise.all([
       this.#keepOrdering(),
       unretried.workWhile(() => this.#isOrdering, 1),
       limited?.workWhile(() => this.#isOrdering),
+      isBusy ? this.#keepBusy(runs) : undefined,
     ]);
-    if (lostBrokerId !== undefined) this.#brokers.processes[lostBrokerId]?.kill();
+    // A failed call must end the run at once, because nothing awaits this promise until the change has ended.
+    ordering.catch(this.#fail);
+    if (isBusy) await this.#outside.sleep(BUSY_MARGIN_MS);
+    if (lostBrokerId !== undefined) this.#kill(lostBrokerId);
     const plan = await this.#plan(request);
+    await (isUndisturbed ? this.#start(request, plan) : this.#startWithCrash(plan));
+    await this.#until(() => this.#openStep() ?? this.#placement.difference);
+    if (this.#brokers.configuration.newest.lastChange?.id === plan.changeId) this.#checkLayout(plan);
+    await this.#until(() => this.#idlePartition());
+    if (isBusy) await this.#stopRemovedBrokers();
+    this.#isOrdering = false;
+    await ordering;
+    checkLogs(records);
+    await this.#clients.repeatStarts();
+    await limited?.conclude();
+    await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
+    return plan.plannedChanges.length;
+  }
+
+  async #startWithCrash(plan: ChangeResponse): Promise<void> {
+    const { request, after } = this.scenario;
     const crashed = this.#crashAt(crashOf(this.seed, plan.plannedChanges), plan.plannedChanges);
     await this.#start(request, plan);
     if (this.#runtime.random() < HANGING_COORDINATORS) this.#hangCoordinator();
@@ -148,16 +188,37 @@ class SimulatedChange {
       this.#runtime.after(this.#upTo(LONGEST_DOWNTIME_MS), () => this.#brokers.start(victim));
     if (after === 'loss') await this.#removeByForce(victim, plan.changeId + 1);
     if (after === 'cancel') await this.#cancel(plan.changeId);
-    await this.#until(() => this.#openStep() ?? this.#placement.difference);
-    if (this.#brokers.configuration.newest.lastChange?.id === plan.changeId) this.#checkLayout(plan);
-    await this.#until(() => this.#idlePartition());
-    this.#isOrdering = false;
-    await ordering;
-    checkLogs(records);
-    await this.#clients.repeatStarts();
-    await limited?.conclude();
-    await this.#until(() => this.#clients.lossIn(this.#events) ?? this.#brokers.difference());
-    return plan.plannedChanges.length;
+  }
+
+  /** Slows messages and syncs down and adds clients, so that a change finds requests at each point of their way. */
+  async #keepBusy(runs: Set<string>): Promise<void> {
+    const delayMs = (): number => BUSY_DELAYS_MS[Math.floor(this.#upTo(BUSY_DELAYS_MS.length))] ?? 0;
+    this.#network.maxDelayMs = delayMs();
+    for (const stream of this.#brokers.streams) stream.syncJitterMs = delayMs();
+    const work = async (member: string): Promise<void> => {
+      const process = new SimulatedProcess(this.#runtime);
+      const channel = this.#network.connect(process);
+      const { bus } = clusteredGateway({ member, channel, runtime: process, logger: QUIET });
+      await this.#until(() => (bus.topology() === undefined ? `${member} finds no cluster.` : undefined));
+      const observed = this.underRequests.observe(bus);
+      const client = new UnretriedClient(member, observed, process, this.#events.records, runs, this.#fail);
+      await client.workWhile(() => this.#isOrdering, BUSY_LANES);
+    };
+    await Promise.all(BUSY_GATEWAYS.map(work));
+  }
+
+  /** Stops the brokers that have left the cluster, as their operator would, while the clients go on. */
+  async #stopRemovedBrokers(): Promise<void> {
+    const { configuration, processes } = this.#brokers;
+    for (const nodeId of processes.keys()) {
+      if (brokerOf(configuration.newest, nodeId) === undefined) this.#kill(nodeId);
+    }
+    await this.#outside.sleep(BUSY_MARGIN_MS);
+  }
+
+  #kill(nodeId: number): void {
+    this.underRequests.disturbed.add(nodeId);
+    this.#brokers.processes[nodeId]?.kill();
   }
 
   get #coordinatorId(): number | undefined {
@@ -224,7 +285,7 @@ class SimulatedChange {
 
   /** Kills a broker at the given point of the change, and resolves with its ID. */
   #crashAt({ victim, stepIndex, writes }: Crash, steps: readonly ChangeStep[]): Promise<number> {
-    const { configuration, processes } = this.#brokers;
+    const { configuration } = this.#brokers;
     let versionsInStep = 0;
     return new Promise((resolve) => {
       configuration.onStored(({ pendingChange }) => {
@@ -235,7 +296,7 @@ class SimulatedChange {
         // The victim is killed either at once, before any broker learns of the new configuration, or a little later, while the
         // brokers act on it.
         this.#runtime.after(this.#runtime.random() < 0.5 ? 0 : this.#upTo(2 * POLL_MS), () => {
-          processes[nodeId]?.kill();
+          this.#kill(nodeId);
           resolve(nodeId);
         });
       });
@@ -264,7 +325,9 @@ class SimulatedChange {
 
   #hangCoordinator(): void {
     this.#runtime.after(this.#upTo(3000), () => {
-      const process = this.#brokers.processes[this.#coordinatorId ?? -1];
+      const nodeId = this.#coordinatorId ?? -1;
+      const process = this.#brokers.processes[nodeId];
+      this.underRequests.disturbed.add(nodeId);
       process?.hang();
       this.#runtime.after(this.#upTo(LONGEST_DOWNTIME_MS), () => process?.wakeUp());
     });

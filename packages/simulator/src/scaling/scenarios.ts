@@ -14,6 +14,13 @@ export interface Scenario {
    * by force.
    */
   readonly after?: 'cancel' | 'loss';
+  /** Whether the change runs without a crash or a frozen coordinator. */
+  readonly isUndisturbed?: boolean;
+  /**
+   * Whether many requests are open during the change: more clients that never retry work through gateways of their own, and
+   * messages and syncs are slow.
+   */
+  readonly isBusy?: boolean;
 }
 
 export interface Crash {
@@ -72,8 +79,21 @@ export const SCENARIOS: readonly Scenario[] = [
   { name: 'lose a broker in a change', ...REPLACE_AND_GROW, after: 'loss' },
 ];
 
+/** The first scenario has so many partitions that the added broker gets one to lead. */
+const BUSY_SCENARIOS: readonly Scenario[] = [
+  { name: 'add a leader', dimensions: cluster(3, 4, 3), started: 4, request: { brokers: { count: 4 } } },
+  ...SCENARIOS,
+];
+
 export function scenarioOf(seed: number): Scenario {
   return pick(SCENARIOS, seed);
+}
+
+/** Returns a scenario for the law of failovers. Every other round has no crash, unless the scenario is about what follows one. */
+export function busyScenarioOf(seed: number): Scenario {
+  const scenario = pick(BUSY_SCENARIOS, seed);
+  const round = Math.floor(seed / BUSY_SCENARIOS.length);
+  return { ...scenario, isBusy: true, isUndisturbed: round % 2 === 0 && scenario.after === undefined };
 }
 
 /**
