@@ -252,6 +252,47 @@ process order
   });
 });
 
+describe('a job that an operator has ended', { tags: 'long' }, () => {
+  /** Sends the command of `grevy end-job` for the newest job. */
+  const endJob = (intent: 'COMPLETE' | 'FAIL' | 'THROW_ERROR', value: object) => {
+    const { key } = engine.records.findLast(({ valueType }) => valueType === 'JOB');
+    return engine.write({ valueType: 'JOB', intent, key, value: { ...value, ignoresLease: true } });
+  };
+  const complete = () => endJob('COMPLETE', { variables: '{"box":"M"}' });
+
+  it.each([
+    ['completed after its last failure', [() => engine.jobAt('ship').fail({ retries: 0 }), complete], 'end'],
+    ['failed and then completed', [() => endJob('FAIL', { retries: 0 }), complete], 'end'],
+    [
+      'completed after an uncaught error',
+      [() => endJob('THROW_ERROR', { errorCode: 'ODD' }), complete],
+      'end',
+    ],
+    [
+      'completed after it got new retries',
+      [() => endJob('FAIL', { retries: 0 }), () => engine.jobAt('ship').updateRetries(2), complete],
+      'end',
+    ],
+    ['ended with a caught error', [() => endJob('THROW_ERROR', { errorCode: 'LOST' })], 'lost'],
+  ])('takes the same path if it was %s', async (_name, steps, last) => {
+    await deploy(`
+process order
+  start: startEvent
+  ship: serviceTask type=ship
+  lost: boundaryEvent attachedTo=ship error=LOST
+  packed: exclusiveGateway
+  end: endEvent
+  f1: start -> ship
+  f2: ship -> packed
+  f3: packed -> end if "=box != null"
+`);
+    const { key } = await engine.start('order');
+    for (const step of steps) await step();
+
+    expect(sameTest(key)).toContain(`'${last}');\n  expect(order).toHaveCompleted();`);
+  });
+});
+
 describe('the records of a running instance', { tags: 'long' }, () => {
   const recordsOf = (instance: Case) => instance.ask('replay-records', { processInstanceKey: instance.key });
   const valuesOf = (instance: Case, type: string) =>

@@ -64,7 +64,63 @@ const START = "start('p')";
 const CANCEL = 'client.cancelProcessInstance({ processInstanceKey: p.key })';
 const DEPLOY = expect.stringMatching(/^deploy\(/);
 
+/** Completes the newest job as `grevy end-job` does. */
+const endJob = (engine) => {
+  const { key } = engine.records.findLast(({ valueType }) => valueType === 'JOB');
+  return engine.write({ valueType: 'JOB', intent: 'COMPLETE', key, value: { ignoresLease: true } });
+};
+
 it.each([
+  [
+    'the completion of a job without retries',
+    processOf(THEN_SHIP),
+    started((engine) =>
+      engine
+        .jobAt('pay')
+        .fail({ retries: 0 })
+        .then(() => endJob(engine)),
+    ),
+    [
+      START,
+      "jobAt('pay').fail({ errorMessage: '', retries: 0 })",
+      "jobAt('pay').updateRetries(1)",
+      "resolveIncidentAt('pay')",
+      "jobAt('pay').complete()",
+    ],
+  ],
+  [
+    'the completion of a job whose error was not caught',
+    processOf(THEN_SHIP),
+    started((engine) =>
+      engine
+        .jobAt('pay')
+        .throwError('ODD')
+        .then(() => endJob(engine)),
+    ),
+    [
+      START,
+      "jobAt('pay').throwError({ errorCode: 'ODD' })",
+      "resolveIncidentAt('pay')",
+      "jobAt('pay').complete()",
+    ],
+  ],
+  [
+    'the completion of a listener without retries',
+    processOf(PAY.replace('type=pay', 'type=pay listeners=start:log')),
+    started((engine) =>
+      engine
+        .jobAt('pay')
+        .fail({ retries: 0 })
+        .then(() => endJob(engine)),
+    ),
+    [
+      START,
+      "jobAt('pay').fail({ errorMessage: '', retries: 0 })",
+      "jobAt('pay').updateRetries(1)",
+      "resolveIncidentAt('pay')",
+      "jobAt('pay').complete()",
+    ],
+  ],
   [
     'a suspension, a resumption and a business ID',
     processOf(PAY),

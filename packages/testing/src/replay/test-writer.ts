@@ -170,6 +170,7 @@ export class TestWriter implements ReplayEngine {
     if (command.valueType === 'TIMER' && command.intent === 'TRIGGER') this.#awaitTimer(command.key);
     else if (!this.#isNeedless(command)) {
       this.#followRecordedClock();
+      if (kindOf(command) === 'JOB COMPLETE') this.#resolveIncidentOf(command.key);
       if (command.valueType === 'PROCESS_MESSAGE_SUBSCRIPTION') this.#publish(command.value);
       else if (command.valueType === 'SIGNAL') this.#play({ kind: 'broadcast', ...command.value });
       else
@@ -261,6 +262,15 @@ export class TestWriter implements ReplayEngine {
     // A job that has thrown an uncaught BPMN error still has its retries, so the test need not update them.
     if (kindOf(command) === 'JOB UPDATE_RETRIES') return jobs.get(key)?.state === 'ERROR_THROWN';
     return this.#countReceived(command, 0) > 0;
+  }
+
+  /** An operator can complete a job that has an incident, but `engine.jobAt` acts as a worker, so the test resolves it first. */
+  #resolveIncidentOf(jobKey: Key): void {
+    const incidentKey = this.state.incidentOfJob(jobKey);
+    if (incidentKey === undefined) return;
+    if (found(this.state.jobs.get(jobKey)).value.retries <= 0)
+      this.#submit(draft('JOB', 'UPDATE_RETRIES', jobKey, { retries: 1 }));
+    this.#submit(draft('INCIDENT', 'RESOLVE', incidentKey, {}));
   }
 
   #countReceived({ valueType, value }: Draft, change: number): number {

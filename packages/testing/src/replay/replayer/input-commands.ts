@@ -103,8 +103,12 @@ export function commandOf(input: AnyRecord, context: InputContext): Draft | unde
       return jobCommand(input, context);
     case 'USER_TASK':
       return draft('USER_TASK', USER_TASK_COMMANDS[input.intent] ?? 'UPDATE', ownKey(input.key), input.value);
-    case 'INCIDENT':
-      return draft('INCIDENT', 'RESOLVE', ownKey(input.key), {});
+    case 'INCIDENT': {
+      // If an operator has completed the failed job, that completion resolves the incident, so it needs no command of its own.
+      const job = findBehind(context.events, input, ({ key }) => key === input.value.jobKey);
+      const isEffect = job?.intent === 'COMPLETED' && job.sourceRecordPosition === input.sourceRecordPosition;
+      return isEffect ? undefined : draft('INCIDENT', 'RESOLVE', ownKey(input.key), {});
+    }
     case 'VARIABLE_DOCUMENT':
       return draft('VARIABLE_DOCUMENT', 'UPDATE', NO_KEY, {
         ...input.value,
@@ -179,6 +183,8 @@ function jobCommand(job: RecordOf<'JOB'>, context: InputContext): Draft | undefi
     return draft('JOB', 'COMPLETE', key, {
       variables: context.facts.hasJobVariables ? variables : resultOf(job, context),
       result,
+      // Records do not show whether an operator has completed the job. Only an operator's command also completes a failed job.
+      ignoresLease: true,
     });
   }
   // The retry backoff is omitted, so that the job is available whenever the records show it being activated again.
