@@ -293,6 +293,21 @@ process order
   });
 });
 
+it('has the generic file that a process links, byte for byte', { tags: 'long' }, async () => {
+  const blob = { name: 'blob.bin', content: Buffer.from([0xff, 0xfe, 0, 0x80, 0xc3, 0x28, 13, 10]) };
+  const link = `<zeebe:linkedResources><zeebe:linkedResource resourceId="blob.bin" resourceType="x" linkName="l" bindingType="latest"/></zeebe:linkedResources>`;
+  const xml = modelToXml('process order\nstart: startEvent\npack: serviceTask type=pack\nf: start -> pack');
+  await engine.deploy(
+    { name: 'model.bpmn', content: xml.replace(/<zeebe:taskDefinition [^>]*>/, `$&${link}`) },
+    blob,
+  );
+  const { key } = await engine.start('order');
+  await engine.jobAt('pack').complete();
+
+  expect(sameTest(key)).toContain("{ name: 'blob.bin', content: readFileSync(");
+  expect(replay(replayLinesOf(kept(key))).resources).toContainEqual(blob);
+});
+
 describe('the records of a running instance', { tags: 'long' }, () => {
   const recordsOf = (instance: Case) => instance.ask('replay-records', { processInstanceKey: instance.key });
   const valuesOf = (instance: Case, type: string) =>

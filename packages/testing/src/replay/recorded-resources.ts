@@ -10,8 +10,8 @@ interface RecordedFile extends ScenarioResource {
   readonly ids: string[];
 }
 
-/** The files of one call of `deploy`. */
-export type Deployment = readonly ScenarioResource[];
+/** The files of one call of `deploy`. A generic file's id is its original name, so it must be deployed as `linkedAs`. */
+export type Deployment = readonly (ScenarioResource & { readonly linkedAs?: string })[];
 
 const DEPLOYMENT_BINDING = /\bbindingType\s*=\s*["']deployment["']/;
 
@@ -144,7 +144,7 @@ export class RecordedResources {
         content: isModel ? Buffer.from(xmlText(file.content)) : Buffer.from(file.content),
       };
       this.deployed.set(file, resource);
-      return resource;
+      return file.ids.includes(`RESOURCE ${file.name}`) ? { ...resource, linkedAs: file.name } : resource;
     });
   }
 

@@ -72,12 +72,13 @@ export function replay(text: string, options: ReplayOptions = {}): ReplayedInsta
       lines,
       { seed: seed === 1 ? undefined : seed, settings },
     );
+    const imports = test.includes('readFileSync(new URL(') ? "import { readFileSync } from 'node:fs';\n" : '';
     return {
       key,
       processId,
       resources,
       timeZone,
-      test,
+      test: imports + test,
       ...(truncatedLine === undefined ? {} : { truncatedLine }),
     };
   } catch (cause) {

@@ -11,9 +11,10 @@ export async function runTest(test: string, resources: ReplayedInstance['resourc
     .replaceAll(/new URL\('\.\/(.+?)', import\.meta\.url\)/g, "file('$1')");
   const file = (path: string) => resources.find(({ name }) => name === decodeURIComponent(path));
   const AsyncFunction = runTest.constructor;
-  await new AsyncFunction('TestEngine', 'expect', 'file', `${code}\nawait engine.close();`)(
+  await new AsyncFunction('TestEngine', 'expect', 'file', 'readFileSync', `${code}\nawait engine.close();`)(
     TestEngine,
     expect,
     file,
+    ({ content }) => content,
   );
 }
