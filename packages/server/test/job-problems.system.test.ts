@@ -157,6 +157,32 @@ test('a single job among successes is a problem from its fifth failure', async (
   expect(await shop.run(4, 0, fail)).toMatchObject([[], [], [], [{ count: 1 }]]);
 });
 
+test.each([
+  'Failed to send activated jobs to client: The worker was closed',
+  'the response is bigger than the maximum allowed message size 4194304',
+])('jobs that are handed back with "%s" fail only as often as they really do', async (errorMessage) => {
+  const shop = new Shop(0);
+  const handBack = (times: number, retries: number) => {
+    for (let left = times; left > 0; left--) shop.take(9)('FAIL', { retries, errorMessage });
+    return shop.wait(MINUTE_MS);
+  };
+  shop.start(3);
+  expect(await handBack(6, 3)).toEqual([]);
+  expect(await shop.run(2, 0, fail)).toEqual([[], []]);
+  expect(await shop.run(1, 0, fail)).toMatchObject([[{ kind: 'failing-jobs', count: 3 }]]);
+  await shop.run(2, 0, fail);
+  // The three jobs that have failed five times stay listed, and the new ones do not join them.
+  shop.start(6);
+  expect(await handBack(1, 9)).toMatchObject([{ kind: 'failing-jobs', count: 3 }]);
+});
+
+test('jobs that time out are a problem also after they were handed back', async () => {
+  const shop = new Shop();
+  shop.start(12);
+  shop.take(9)('FAIL', { retries: 3, errorMessage: 'Failed to send activated jobs to client' });
+  expect(await shop.run(2, 0, hang)).toMatchObject([[], [{ count: 12, errorType: 'TIMED_OUT' }]]);
+});
+
 test('jobs that time out are a problem from the second time, also while a worker holds them', async () => {
   const shop = new Shop();
   shop.start(12);

@@ -3,6 +3,7 @@
  * oldest and the newest of these jobs.
  */
 import { causeOf } from '@grevy/api/error-messages';
+import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
 import { causeIdOf } from '../../entities/incidents/cause.js';
 import { IS_RETRIED_JOB, JOB_STATES, JobPhase } from '../../entities/jobs/row.js';
 import { MAX_FAILURE_MESSAGE_LENGTH, RETRIED_JOB_SAMPLE } from '../../limits.js';
@@ -33,24 +34,38 @@ type JobRow = Record<'key' | 'phase' | 'failures' | 'firstMs' | 'isInStreak', nu
   message: string | null;
 };
 
+/** How the error messages begin with which a gateway or a client hands back a job that no handler has seen. */
+const HANDED_BACK = Object.values(UNDELIVERED_JOB_MESSAGES);
+
+const isReal = (text: string) => HANDED_BACK.map((start) => `${text} NOT GLOB '${start}*'`).join(' AND ');
+
+const REAL_FAILURES = `jobFailures WHERE job = key AND ${isReal('message')}`;
+
+/**
+ * The SQL condition for failing jobs. A job that was last handed back is failing only if it has also timed out or really failed,
+ * unless that failure raised an incident, which somebody has resolved since.
+ */
+const IS_FAILING = `${IS_RETRIED_JOB} AND (errorMessage IS NULL OR ${isReal('errorMessage')} OR state = ${JOB_STATES.indexOf('TIMED_OUT')}
+  OR coalesce((SELECT retries > 0 FROM ${REAL_FAILURES} ORDER BY since DESC), key IN (SELECT job FROM jobTimeouts)))`;
+
 /**
  * Whether the next job of the same element and type is failing too. The type is compared because an element may have jobs of
  * several types, from its listeners or from an expression.
  */
 const IS_NEXT_FAILING = `(
-  SELECT ${IS_RETRIED_JOB} OR phase = ${JobPhase.BLOCKED} FROM (
+  SELECT ${IS_FAILING} OR phase = ${JobPhase.BLOCKED} FROM (
     SELECT key, type, phase, state, errorMessage FROM jobs INDEXED BY jobsByElement
     WHERE element = ?2 AND key > j.key ORDER BY key LIMIT ${RETRIED_JOB_SAMPLE.followingJobs})
   WHERE type = ?1 AND ${partitionOf('key')} = ${partitionOf('j.key')})`;
 
 export const RETRIED_JOBS = problemGroupsQuery<RetriedJobs>((database, { limit }, visible) => {
-  const retried = `jobs INDEXED BY retriedJobs WHERE ${IS_RETRIED_JOB} AND ${canRun(database)}`;
+  const retried = `jobs INDEXED BY retriedJobs WHERE ${IS_FAILING} AND ${canRun(database)}`;
   const keysAtEnd = (order: 'ASC' | 'DESC') => `SELECT key FROM (
     SELECT key FROM ${retried} AND type = ?1 AND element = ?2 ORDER BY createdMs ${order} LIMIT ${RETRIED_JOB_SAMPLE.atEachEnd})`;
   const sampled = database.prepare<JobRow>(
     `SELECT key, phase, coalesce(${IS_NEXT_FAILING}, true) AS isInStreak,
-       (SELECT count(*) FROM jobFailures WHERE job = j.key) + coalesce(t.count, 0) AS failures,
-       coalesce((SELECT failedMs FROM jobFailures WHERE job = j.key ORDER BY since), t.firstMs, updatedMs) AS firstMs,
+       (SELECT count(*) FROM ${REAL_FAILURES}) + coalesce(t.count, 0) AS failures,
+       coalesce((SELECT failedMs FROM ${REAL_FAILURES} ORDER BY since), t.firstMs, updatedMs) AS firstMs,
        iif(state = ${JOB_STATES.indexOf('TIMED_OUT')}, NULL, substr(coalesce(errorMessage, ''), 1, ${MAX_FAILURE_MESSAGE_LENGTH})) AS message
      FROM jobs j LEFT JOIN jobTimeouts t ON t.job = j.key WHERE key IN (${keysAtEnd('ASC')} UNION ${keysAtEnd('DESC')})`,
   );
