@@ -4,7 +4,7 @@ import type { Access } from '@grevy/protocol';
 import type { Database } from '../storage/sqlite.js';
 import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
 import { type AboutInstances, maskEachEntry, type QueryDefinition } from './query-definition.js';
-import { waitingReasons } from './waiting-reasons.js';
+import { causeCounter, waitingReasons } from './waiting-reasons.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 
 export const FIRST_WAITING_REASONS: QueryDefinition<AboutInstances, readonly FirstWaitingReason[]> = {
@@ -13,7 +13,10 @@ export const FIRST_WAITING_REASONS: QueryDefinition<AboutInstances, readonly Fir
   merge: async ({ processInstanceKeys }, shards) => {
     const results = await shards.askOwners(processInstanceKeys, (own) => ({ processInstanceKeys: own }));
     const known = new Map(results.flat().map((reason) => [reason.processInstanceKey, reason]));
-    return processInstanceKeys.flatMap((key) => known.get(key) ?? []);
+    const reasons = processInstanceKeys.flatMap((key) => known.get(key) ?? []);
+    const places = reasons.flatMap(({ place }) => place ?? []);
+    const counted = await causeCounter(places, shards);
+    return reasons.map((each) => ({ ...each, place: each.place && counted(each.place) }));
   },
   mask: async (reasons, query, masking) =>
     masking.ofEach(await maskEachEntry(reasons, query, masking), ({ place }) => shownInstanceOf(place)),

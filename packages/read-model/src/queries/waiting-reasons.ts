@@ -21,12 +21,14 @@ import type { BannedInstanceRow, SuspendedInstanceRow } from '../entities/proces
 import { JoinModels } from '../entities/sequence-flows/join-models.js';
 import { waitingTokens } from '../entities/sequence-flows/waiting-tokens.js';
 import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
+import { EVERY_ROW } from '../merging/combined-rows.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { calledIncident } from './called-incident.js';
 import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
 import { policiesOfJob } from './job-policies.js';
-import { type AboutInstance, askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
+import { INCIDENT_CAUSES } from './problems/incident-causes.js';
+import type { AboutInstance, QueryDefinition, QueryShards } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
 import { type TaskColumns, userTaskReason } from './user-task-reason.js';
 
@@ -36,10 +38,35 @@ export const WAITING_REASONS: QueryDefinition<AboutInstance, readonly WaitState[
     withCalledWaits(waitingReasons(database, query, access), (processInstanceKey) =>
       waitingReasons(database, { processInstanceKey }, access),
     ),
-  merge: askOwnerOfInstance,
+  merge: async (query, shards) => {
+    const waitStates = await shards.askOwner(query.processInstanceKey, query);
+    return waitStates.map(await causeCounter(waitStates, shards));
+  },
   mask: (waitStates, { processInstanceKey }, masking) =>
     masking.ofInstances(waitStates, [processInstanceKey, ...waitStates.map(shownInstanceOf)]),
 };
+
+/**
+ * Returns a function that gives any of these wait states the `incidentsOfCause` of all shards, because a shard counts only its
+ * own. Each shard is asked at most once. An instance keeps the count of its own shard while another one is down, so that it stays
+ * readable, and also if its shard runs a release that does not send `askedKeys`.
+ */
+export async function causeCounter<Query, Result>(
+  waitStates: readonly WaitState[],
+  shards: QueryShards<Query, Result>,
+): Promise<(waitState: WaitState) => WaitState> {
+  const keys = waitStates.flatMap(({ reason }) => (reason.kind === 'INCIDENT' ? reason.incidentKey : []));
+  const ask = () => shards.of(INCIDENT_CAUSES).askAll({ limit: EVERY_ROW.limit, incidentKeys: keys });
+  const parts = keys.length === 0 ? [] : (await ask().catch(() => [])).flat();
+  // A cause has one id in all versions of its process, but its incidents are counted for each version.
+  const causes = [...Map.groupBy(parts, (part) => `${part.processDefinitionKey} ${part.causeId}`).values()];
+  return ({ reason, ...place }) => {
+    if (reason.kind !== 'INCIDENT') return { ...place, reason };
+    const own = causes.find((cause) => cause.some((part) => part.askedKeys?.includes(reason.incidentKey)));
+    const incidentsOfCause = own?.reduce((sum, { count }) => sum + count, 0) ?? reason.incidentsOfCause;
+    return { ...place, reason: { ...reason, incidentsOfCause } };
+  };
+}
 
 /**
  * Returns the wait states by importance: first a suspension, then incidents (including those of called instances) and deadlocks.

@@ -1,7 +1,7 @@
 /** Counts the active incidents of each cause, beginning with the newest cause. */
 import { ERROR_TYPES } from '@grevy/protocol';
 import { NEWEST_INCIDENT_KEY } from '../incident-groups.js';
-import { keyTextOf } from '../result-rows.js';
+import { keyOf, keyTextOf } from '../result-rows.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
 export interface IncidentCause extends ProblemGroup {
@@ -21,28 +21,32 @@ export interface IncidentCause extends ProblemGroup {
   readonly newestMs: number;
   /** The hash of the incidents' message, or null if their messages differ. */
   readonly messageHash: number | null;
+  /** Those of the query's `incidentKeys` that have this cause. A broker of release 1.7 leaves the field out. */
+  readonly askedKeys?: readonly string[] | undefined;
 }
 
 type NumberColumn = 'errorType' | 'incidentKey' | 'processDefinitionKey';
 
-export const INCIDENT_CAUSES = problemGroupsQuery<IncidentCause>((database, { limit }, visible) =>
+export const INCIDENT_CAUSES = problemGroupsQuery<IncidentCause>((database, query, visible) =>
   database
-    .prepare<Omit<IncidentCause, NumberColumn> & Record<NumberColumn, number>>(
+    .prepare<Omit<IncidentCause, NumberColumn> & Record<NumberColumn, number> & { asked: string | null }>(
       `SELECT ${PROCESS_COLUMNS}, elementId, e.name AS elementName, c.errorType, causeId, substr(c.cause, 1, 50) AS causeBeginning,
-         d.key AS processDefinitionKey, count, ${NEWEST_INCIDENT_KEY} AS incidentKey, instances, oldestMs, newestMs, messageHash
+         d.key AS processDefinitionKey, count, ${NEWEST_INCIDENT_KEY} AS incidentKey, instances, oldestMs, newestMs, messageHash, asked
        FROM (
          SELECT cause, count(*) AS count, count(DISTINCT instance) AS instances,
            min(createdMs) AS oldestMs, max(createdMs) AS newestMs, iif(min(messageHash) = max(messageHash), messageHash, NULL) AS messageHash
          FROM incidents INDEXED BY activeIncidentsByCause WHERE state = 0 GROUP BY cause) i
        JOIN causes c ON c.id = i.cause JOIN elements e ON e.id = c.element
        JOIN definitions d ON d.key = c.definition JOIN processes p ON p.id = d.process
+       LEFT JOIN (SELECT cause, group_concat(value) AS asked FROM json_each(?) CROSS JOIN incidents x ON x.key = value GROUP BY 1) a ON a.cause = c.id
        WHERE ${visible.sql} ORDER BY oldestMs DESC LIMIT ?`,
     )
-    .all(...visible.parameters, limit)
-    .map((row) => ({
+    .all(JSON.stringify(query.incidentKeys?.map(keyOf) ?? []), ...visible.parameters, query.limit)
+    .map(({ asked, ...row }) => ({
       ...row,
       errorType: ERROR_TYPES[row.errorType] ?? 'UNKNOWN',
       processDefinitionKey: keyTextOf(row.processDefinitionKey),
       incidentKey: keyTextOf(row.incidentKey),
+      askedKeys: asked?.split(',').map((key) => keyTextOf(Number(key))),
     })),
 );

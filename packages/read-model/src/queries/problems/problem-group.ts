@@ -12,6 +12,8 @@ import { hasNoValues, type PeriodicQuery, type QueryDefinition } from '../query-
 export interface ProblemGroupsQuery extends PeriodicQuery {
   /** The maximum number of groups from each shard. */
   readonly limit: number;
+  /** The incidents whose causes the caller needs to recognize. Only the query for incident causes reads this. */
+  readonly incidentKeys?: readonly string[];
 }
 
 /**
