@@ -40,7 +40,10 @@ const openLink = object({
   key,
 });
 
-/** The running instances that are in the same state. */
+/**
+ * Running instances that are in the same state. Several groups may show the same state, for example one from each partition of a
+ * cluster, so a caller adds up their counts.
+ */
 export const instanceGroup = object({
   count: integer,
   /** The key of one example instance of the group. */

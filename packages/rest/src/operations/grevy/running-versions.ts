@@ -69,7 +69,7 @@ export const RUNNING_VERSION_OPERATIONS = [
   operation({
     method: 'POST',
     path: '/grevy/process-definitions/{processDefinitionKey}/instance-states',
-    summary: 'Group the running instances by their tokens, their open jobs and the types of some variables',
+    summary: 'Group the running instances by tokens, open jobs and variable types; equal groups may repeat',
     writes: false,
     permission: READS_INSTANCES,
     body: jsonBody(instanceStatesRequest),
