@@ -1,19 +1,14 @@
 /** The search terms for jobs. */
+import { STORED_JOB_STATES } from '../stored-states.js';
 import { textCondition } from './conditions.js';
 import { idTerm, integerTerm, keyTerm, partOfTextTerm } from './field-terms.js';
 import { SearchError } from './search-error.js';
 import type { Filter, Terms } from './terms.js';
 
+const ENDED = ['CANCELED', 'COMPLETED', 'ERROR_THROWN'];
+
 /** States of jobs that can still be worked on. */
-export const OPEN_JOB_STATES = [
-  'CREATED',
-  'FAILED',
-  'MIGRATED',
-  'PRIORITY_UPDATED',
-  'RETRIES_UPDATED',
-  'TIMED_OUT',
-  'TIMEOUT_UPDATED',
-];
+export const OPEN_JOB_STATES: string[] = STORED_JOB_STATES.filter((state) => !ENDED.includes(state)).sort();
 
 const STATES: Readonly<Record<string, readonly string[]>> = {
   open: OPEN_JOB_STATES,

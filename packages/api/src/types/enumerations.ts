@@ -4,6 +4,7 @@ import {
   ERROR_TYPES,
   JOB_LISTENER_EVENT_TYPES as LISTENER_EVENTS,
 } from '@grevy/protocol';
+import { STORED_JOB_STATES, STORED_USER_TASK_STATES } from '../stored-states.js';
 
 export { JOB_KINDS } from '@grevy/protocol';
 export const AUDIT_LOG_ACTOR_TYPES = ['ANONYMOUS', 'CLIENT', 'UNKNOWN', 'USER'] as const;
@@ -63,34 +64,13 @@ export const ELEMENT_INSTANCE_STATES = ['ACTIVE', 'COMPLETED', 'TERMINATED'] as 
 export const INCIDENT_ERROR_TYPES = [...ERROR_TYPES, 'UNSPECIFIED' as const].sort();
 export const INCIDENT_STATES = ['ACTIVE', 'MIGRATED', 'PENDING', 'RESOLVED', 'UNKNOWN'] as const;
 export const JOB_LISTENER_EVENT_TYPES = LISTENER_EVENTS.toSorted();
-export const JOB_STATES = [
-  'CANCELED',
-  'COMPLETED',
-  'CREATED',
-  'ERROR_THROWN',
-  'FAILED',
-  'MIGRATED',
-  'PRIORITY_UPDATED',
-  'RETRIES_UPDATED',
-  'TIMED_OUT',
-  'TIMEOUT_UPDATED',
-] as const;
+export const JOB_STATES = STORED_JOB_STATES.toSorted();
 export const MESSAGE_SUBSCRIPTION_STATES = ['CORRELATED', 'CREATED', 'DELETED', 'MIGRATED'] as const;
 export const PROCESS_INSTANCE_STATES = ['ACTIVE', 'COMPLETED', 'SUSPENDED', 'TERMINATED'] as const;
 /** The states of a process instance that has not ended. */
 export const RUNNING_INSTANCE_STATES = ['ACTIVE', 'SUSPENDED'] as const;
 export const TENANT_FILTERS = ['PROVIDED', 'ASSIGNED'] as const;
-export const USER_TASK_STATES = [
-  'CREATING',
-  'CREATED',
-  'ASSIGNING',
-  'UPDATING',
-  'COMPLETING',
-  'COMPLETED',
-  'CANCELING',
-  'CANCELED',
-  'FAILED',
-] as const;
+export const USER_TASK_STATES = [...STORED_USER_TASK_STATES, 'FAILED'] as const;
 export const ELEMENT_TYPES = [
   'UNSPECIFIED',
   'PROCESS',

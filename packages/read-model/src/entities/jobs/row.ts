@@ -1,4 +1,5 @@
 /** The rows of jobs, their failures and their results. `storage/schema.ts` explains the columns that many tables have. */
+import { STORED_JOB_STATES } from '@grevy/api/stored-states';
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface JobTables {
@@ -12,18 +13,7 @@ export interface JobTables {
   readonly jobActivations: JobActivationRow;
 }
 
-export const JOB_STATES = [
-  'CREATED',
-  'COMPLETED',
-  'CANCELED',
-  'ERROR_THROWN',
-  'FAILED',
-  'RETRIES_UPDATED',
-  'TIMED_OUT',
-  'MIGRATED',
-  'PRIORITY_UPDATED',
-  'TIMEOUT_UPDATED',
-] as const;
+export const JOB_STATES = STORED_JOB_STATES;
 
 export type JobState = (typeof JOB_STATES)[number];
 

@@ -1,4 +1,5 @@
 /** The rows of native and job-based user tasks. `storage/schema.ts` explains the columns that many tables have. */
+import { STORED_USER_TASK_STATES } from '@grevy/api/stored-states';
 import type { TableDescription } from '../../storage/row-table.js';
 
 export interface UserTaskTables {
@@ -6,16 +7,7 @@ export interface UserTaskTables {
   readonly openTaskCandidates: OpenTaskCandidateRow;
 }
 
-export const USER_TASK_STATES = [
-  'CREATING',
-  'CREATED',
-  'ASSIGNING',
-  'UPDATING',
-  'COMPLETING',
-  'COMPLETED',
-  'CANCELING',
-  'CANCELED',
-] as const;
+export const USER_TASK_STATES = STORED_USER_TASK_STATES;
 
 export type UserTaskState = (typeof USER_TASK_STATES)[number];
 
