@@ -1,5 +1,5 @@
 /** Replaces a file so that a crash leaves either the old content or the new one, never a mixture. */
-import { open, rm } from 'node:fs/promises';
+import { rm, writeFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { syncDirectory } from '@grevy/log';
 import { rename } from '@grevy/runtime/rename';
@@ -10,13 +10,7 @@ import { rename } from '@grevy/runtime/rename';
  */
 export async function writeFileAtomically(path: string, content: string, mode?: number): Promise<void> {
   const temporary = `${path}.tmp`;
-  const handle = await open(temporary, 'w', mode);
-  try {
-    await handle.writeFile(content);
-    await handle.sync();
-  } finally {
-    await handle.close();
-  }
+  await writeFile(temporary, content, { mode, flush: true });
   await rename(temporary, path);
   await syncDirectory(dirname(path));
 }

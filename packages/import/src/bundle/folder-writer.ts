@@ -1,6 +1,6 @@
 /** Writes the files of a bundle durably, makes them accessible only to their owner, and computes their checksums. */
 import { createHash } from 'node:crypto';
-import { chmod, type FileHandle, mkdir, open, readdir, rm, rmdir } from 'node:fs/promises';
+import { chmod, type FileHandle, mkdir, open, readdir, rm, rmdir, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { BUNDLE_WRITE_LENGTH, MAX_BUNDLE_FILE_BYTES, MAX_BUNDLE_LINE_BYTES } from '../limits.js';
 import { BundleError } from './bundle.js';
@@ -72,13 +72,7 @@ export class FolderWriter {
     const bytes = Buffer.byteLength(content);
     if (bytes > MAX_BUNDLE_FILE_BYTES)
       throw new BundleError(`${path} has more than ${MAX_BUNDLE_FILE_BYTES} bytes (MAX_BUNDLE_FILE_BYTES).`);
-    const handle = await open(join(this.directory, path), 'wx', OWNER_FILE);
-    try {
-      await handle.writeFile(content);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
+    await writeFile(join(this.directory, path), content, { flag: 'wx', mode: OWNER_FILE, flush: true });
     return { bytes, sha256: sha256Of(content) };
   }
 
