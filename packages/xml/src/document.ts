@@ -10,23 +10,21 @@ export interface XmlDocument {
   readonly root: XmlElement;
 }
 
-export interface XmlAttribute {
+/** The name of an element or an attribute. */
+export interface XmlName {
   /** The name as written, with its prefix. */
   readonly name: string;
   readonly prefix: string;
   readonly localName: string;
-  /** The attribute's namespace. It is empty without a prefix, because the default namespace does not apply to attributes. */
+  /** The namespace, or an empty string if there is none. The default namespace does not apply to attributes. */
   readonly namespace: string;
+}
+
+export interface XmlAttribute extends XmlName {
   readonly value: string;
 }
 
-export interface XmlElement {
-  /** The name as written, with its prefix. */
-  readonly name: string;
-  readonly prefix: string;
-  readonly localName: string;
-  /** The element's namespace, or an empty string if it has none. */
-  readonly namespace: string;
+export interface XmlElement extends XmlName {
   /** The attributes in document order, including namespace declarations (`xmlns…`). */
   readonly attributes: readonly XmlAttribute[];
   readonly parent: XmlElement | undefined;

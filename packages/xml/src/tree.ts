@@ -1,14 +1,13 @@
 /** Builds the document tree during parsing. No other module changes an element. */
-import { XML_NAMESPACE, XMLNS_NAMESPACE, type XmlAttribute, type XmlElement } from './document.js';
+import {
+  XML_NAMESPACE,
+  XMLNS_NAMESPACE,
+  type XmlAttribute,
+  type XmlElement,
+  type XmlName,
+} from './document.js';
 import { XML_LIMITS } from './limits.js';
 import type { XmlMeter } from './meter.js';
-
-export interface TagName {
-  readonly name: string;
-  readonly prefix: string;
-  readonly localName: string;
-  readonly namespace: string;
-}
 
 export class TreeElement implements XmlElement {
   readonly name: string;
@@ -25,7 +24,7 @@ export class TreeElement implements XmlElement {
   readonly #declared: ReadonlyMap<string, string> | undefined;
 
   constructor(
-    tag: TagName,
+    tag: XmlName,
     attributes: readonly XmlAttribute[],
     readonly parent: TreeElement | undefined,
     readonly line: number,

@@ -203,13 +203,14 @@ export function groupedByReason(rejections: readonly MigrationRejection[]): read
   return grouped(rejections, ({ reason }) => reason);
 }
 
+/** Returns a function that counts an entry of a report for one instance, so that it can be grouped with those of others. */
+export function countedFor(processInstanceKey: string) {
+  return <Entry>(entry: Entry) => ({ ...entry, count: 1, processInstanceKeys: [processInstanceKey] });
+}
+
 /** Converts the engine's report about one instance into a migration result. */
 export function resultOfReport(processInstanceKey: string, report: MigrationReport): MigrationResult {
-  const counted = <Entry>(entry: Entry) => ({
-    ...entry,
-    count: 1,
-    processInstanceKeys: [processInstanceKey],
-  });
+  const counted = countedFor(processInstanceKey);
   return groupedByChange([
     {
       tokenConflicts: report.tokenConflicts.map(counted),

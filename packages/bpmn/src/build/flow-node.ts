@@ -14,6 +14,7 @@ import { isNativeUserTask } from '../document/user-task.js';
 import type { BpmnElementType, BpmnEventType } from '../model/element-type.js';
 import type {
   Activity,
+  ActivityBase,
   AdHocInnerInstance,
   AdHocSubProcess,
   BoundaryEvent,
@@ -22,6 +23,7 @@ import type {
   EventSubProcess,
   ExclusiveGateway,
   FlowNode,
+  FlowNodeBase,
   FlowScope,
   InclusiveGateway,
   InnerActivity,
@@ -32,9 +34,7 @@ import type {
   StartEvent,
   SubProcess,
 } from '../model/elements.js';
-import type { ExecutionListeners } from '../model/execution-listeners.js';
 import type { Expression } from '../model/expression.js';
-import type { VariableMapping } from '../model/variable-mapping.js';
 import { adHocParts } from './ad-hoc-sub-process.js';
 import { bindingOf, decisionBindingOf, linkedResourcesOf } from './bindings.js';
 import { BuildFailure, missingId } from './build-failure.js';
@@ -58,25 +58,6 @@ export interface Place {
   readonly scope: FlowScope;
   readonly elementIndex: number;
   readonly connections: Connections;
-}
-
-interface Base<Type extends BpmnElementType> {
-  readonly id: string;
-  readonly elementType: Type;
-  readonly eventType: BpmnEventType;
-  readonly elementIndex: number;
-  readonly flowScope: FlowScope;
-  readonly incoming: Connections['incoming'];
-  readonly outgoing: Connections['outgoing'];
-  readonly inputMappings: VariableMapping | undefined;
-  readonly outputMappings: VariableMapping | undefined;
-  readonly listeners: ExecutionListeners;
-}
-
-interface ActivityParts<Type extends BpmnElementType> extends Base<Type> {
-  readonly boundaryEvents: Connections['boundaryEvents'];
-  readonly catchEvents: Connections['catchEvents'];
-  readonly compensations: Connections['compensations'];
 }
 
 export class FlowNodeFactory {
@@ -206,7 +187,7 @@ export class FlowNodeFactory {
     xml: XmlElement,
     place: Place,
     type: Type,
-  ): ActivityParts<Type> & { implementation: 'job'; job: ReturnType<typeof jobDefinition> } {
+  ): ActivityBase<Type> & { implementation: 'job'; job: ReturnType<typeof jobDefinition> } {
     const linkedResources = linkedResourcesOf(xml, this.document.semantics);
     const job = { ...jobDefinition(xml, this.expressions, this.document.semantics), linkedResources };
     return { ...this.#activity(xml, place, type, 'both'), implementation: 'job', job };
@@ -334,7 +315,7 @@ export class FlowNodeFactory {
     elementType: Type,
     mappings: Mappings,
     eventType: BpmnEventType = 'UNSPECIFIED',
-  ): ActivityParts<Type> {
+  ): ActivityBase<Type> {
     const { boundaryEvents, catchEvents, compensations } = place.connections;
     return {
       ...this.#base(xml, place, elementType, mappings, eventType),
@@ -350,7 +331,7 @@ export class FlowNodeFactory {
     elementType: Type,
     mappings: Mappings,
     eventType: BpmnEventType = 'UNSPECIFIED',
-  ): Base<Type> {
+  ): FlowNodeBase<Type> {
     const id = idOf(xml);
     if (id === undefined) throw missingId(xml);
     const { expressions } = this;

@@ -34,7 +34,7 @@ interface ElementBase<Type extends BpmnElementType> {
   readonly elementIndex: number;
 }
 
-interface FlowNodeBase<Type extends BpmnElementType> extends ElementBase<Type> {
+export interface FlowNodeBase<Type extends BpmnElementType> extends ElementBase<Type> {
   readonly flowScope: FlowScope;
   readonly incoming: readonly SequenceFlow[];
   readonly outgoing: readonly SequenceFlow[];
@@ -50,7 +50,7 @@ interface FlowNodeBase<Type extends BpmnElementType> extends ElementBase<Type> {
   readonly listeners: ExecutionListeners;
 }
 
-interface ActivityBase<Type extends BpmnElementType> extends FlowNodeBase<Type> {
+export interface ActivityBase<Type extends BpmnElementType> extends FlowNodeBase<Type> {
   /** The activity's boundary events, except compensation events, which nothing triggers while the activity is active. */
   readonly boundaryEvents: readonly BoundaryEvent[];
   readonly compensations: readonly Compensation[];

@@ -1,5 +1,5 @@
 /** What the demo deploys: its process, its decision and its two forms. */
-import { formFile } from '../example/form-file.js';
+import { APPROVAL_FIELDS, formFile } from '../example/form-file.js';
 import { FULFILLMENT_PROCESS } from './fulfillment-process.js';
 import { PRODUCTS } from './orders.js';
 import { RISK_DECISION } from './risk-decision.js';
@@ -51,18 +51,7 @@ const REVIEW_ORDER = formFile('review-order', [
     type: 'text',
     text: 'A {{customerType}} customer has ordered **{{product}}** for **€{{total}}**, on invoice.',
   },
-  {
-    id: 'decision',
-    type: 'radio',
-    key: 'decision',
-    label: 'Decision',
-    values: [
-      { label: 'Approve', value: 'approved' },
-      { label: 'Reject', value: 'rejected' },
-    ],
-    validate,
-  },
-  { id: 'comment', type: 'textarea', key: 'comment', label: 'Comment' },
+  ...APPROVAL_FIELDS,
 ]);
 
 export const DEMO_RESOURCES = Object.entries({

@@ -1,5 +1,5 @@
 /** An example for the task list: a request with a start form, and a user task in which a manager decides on it. */
-import { formFile } from './form-file.js';
+import { APPROVAL_FIELDS, formFile } from './form-file.js';
 
 const PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
 <bpmn:definitions xmlns:bpmn="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:bpmndi="http://www.omg.org/spec/BPMN/20100524/DI" xmlns:dc="http://www.omg.org/spec/DD/20100524/DC" xmlns:di="http://www.omg.org/spec/DD/20100524/DI" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" xmlns:modeler="http://camunda.org/schema/modeler/1.0" id="leave" targetNamespace="http://bpmn.io/schema/bpmn" modeler:executionPlatform="Camunda Cloud" modeler:executionPlatformVersion="8.9.0">
@@ -82,17 +82,6 @@ export const LEAVE_REQUEST_FILES: Readonly<Record<string, string>> = {
       type: 'text',
       text: '{{employee}} asks for **{{days}} days** of leave from {{firstDay}}.',
     },
-    {
-      id: 'decision',
-      type: 'radio',
-      key: 'decision',
-      label: 'Decision',
-      values: [
-        { label: 'Approve', value: 'approved' },
-        { label: 'Reject', value: 'rejected' },
-      ],
-      validate: required,
-    },
-    { id: 'comment', type: 'textarea', key: 'comment', label: 'Comment' },
+    ...APPROVAL_FIELDS,
   ]),
 };

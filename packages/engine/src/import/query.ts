@@ -1,13 +1,11 @@
 /** IMPORT_QUERY QUERY: the progress of an import, and page by page the state of a partition that is on hold (spec 37 §6). */
 import {
+  ALL_ENTRIES,
   asItems,
-  INSTANCE_ENTRIES,
   isKey,
   makeKey,
   NO_KEY,
   partitionImportStatus,
-  RESOURCE_ENTRIES,
-  MESSAGE_ENTRIES,
   VALUE_TYPES,
   type ImportEntry,
   type ImportQueryValue,
@@ -17,7 +15,6 @@ import {
   type ResourceEntry,
   type StoredHierarchy,
 } from '@grevy/protocol';
-import type { AnyObjectSchema } from '@grevy/protocol/schema';
 import type { Processing } from '../kernel/processing.js';
 import { IMPORT_PAGE_BATCH_SHARE, IMPORT_PAGE_ITEMS } from '../limits.js';
 import type { ElementInstance } from '../state/element-instance.js';
@@ -76,12 +73,6 @@ function statusOf({ state, environment }: Partition, { position, isIdle }: LogSt
   });
 }
 
-const SCHEMAS: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
-  ...INSTANCE_ENTRIES,
-  ...RESOURCE_ENTRIES,
-  ...MESSAGE_ENTRIES,
-};
-
 /** Limits the bytes of a page. The first entry is always accepted, however large it is. */
 class PageBudget {
   #freeBytes: number;
@@ -92,7 +83,7 @@ class PageBudget {
   }
 
   take({ type, value }: ImportEntry): boolean {
-    this.#freeBytes -= SCHEMAS[type].measureSize(value);
+    this.#freeBytes -= ALL_ENTRIES[type].measureSize(value);
     const fits = this.#isEmpty || this.#freeBytes >= 0;
     this.#isEmpty = false;
     return fits;

@@ -29,7 +29,8 @@ export type ReadEntry<Entry> =
    */
   | { readonly ok: false; readonly path: string; readonly message: string };
 
-const ALL_ENTRIES: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
+/** The schema of each type of entry. */
+export const ALL_ENTRIES: Readonly<Record<ImportEntry['type'], AnyObjectSchema>> = {
   ...INSTANCE_ENTRIES,
   ...RESOURCE_ENTRIES,
   ...MESSAGE_ENTRIES,

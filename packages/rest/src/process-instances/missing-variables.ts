@@ -3,6 +3,7 @@
  * an old version (ADR 135). It covers only what the caller may read.
  */
 import {
+  countedFor,
   groupedByVariable,
   type automaticBatchMigration,
   type MigrationVariables,
@@ -81,11 +82,7 @@ async function checkEach(
       call,
     );
     return instances.flatMap(({ processInstanceKey }, index) => {
-      const counted = <Entry>(entry: Entry) => ({
-        ...entry,
-        count: 1,
-        processInstanceKeys: [processInstanceKey],
-      });
+      const counted = countedFor(processInstanceKey);
       const data = results[index];
       return data
         ? { missingVariables: data.missingVariables.map(counted), keptModels: data.keptModels.map(counted) }

@@ -16,6 +16,7 @@ import {
 } from '@grevy/forms';
 import { Domain } from './domain.js';
 import { ExpressionReader } from './expression-reader.js';
+import { limitOf } from './form-types.js';
 import { sampleOf, sampleText } from './sample.js';
 
 /** The names that form-js predefines in expressions. */
@@ -179,9 +180,4 @@ function validTextsOf(field: FormField, compared: readonly JsonValue[]): readonl
     .padEnd(Math.min(limitOf(field, 'minLength') ?? 0, MAX_TEXT_LENGTH), '.')
     .slice(0, limitOf(field, 'maxLength'));
   return [text, ...compared.filter((value) => typeof value === 'string')];
-}
-
-function limitOf(field: FormField, name: string): number | undefined {
-  const limit = propertyOf(field, `validate.${name}`);
-  return typeof limit === 'number' ? limit : undefined;
 }

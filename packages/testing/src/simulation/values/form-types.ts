@@ -21,7 +21,7 @@ function declareField(domain: Domain, field: FormField): void {
     case 'number':
       return propertyOf(field, 'serializeToString') === true
         ? domain.declare('digits')
-        : domain.declare('number', boundOf(field, 'validate.min'), boundOf(field, 'validate.max'));
+        : domain.declare('number', limitOf(field, 'min'), limitOf(field, 'max'));
     case 'checkbox':
       return domain.declare('boolean');
     case 'textfield':
@@ -40,7 +40,8 @@ function declareField(domain: Domain, field: FormField): void {
   }
 }
 
-function boundOf(field: FormField, name: string): number | undefined {
-  const bound = propertyOf(field, name);
-  return typeof bound === 'number' ? bound : undefined;
+/** Returns a limit of the field's validation, such as `min`, unless it is missing or an expression. */
+export function limitOf(field: FormField, name: string): number | undefined {
+  const limit = propertyOf(field, `validate.${name}`);
+  return typeof limit === 'number' ? limit : undefined;
 }
