@@ -8,35 +8,25 @@ import { jsonText } from '../json.js';
 import { credentialsBelow, readAuthentication } from './rest-authentication.js';
 import { callRest, REST_CREDENTIALS, REST_INPUTS } from './rest.js';
 
-const {
-  url,
-  headers,
-  clientTls,
-  documentReturnFormat,
-  connectionTimeoutInSeconds,
-  readTimeoutInSeconds,
-  storeResponse,
-} = REST_INPUTS;
-
 export const GRAPHQL_CONNECTOR = defineConnector({
   type: 'io.camunda:connector-graphql:1',
   inputs: {
     authentication: input.optional(input.context),
-    clientTls,
-    documentReturnFormat,
+    clientTls: REST_INPUTS.clientTls,
+    documentReturnFormat: REST_INPUTS.documentReturnFormat,
     graphql: input.object({
       // Versions 1 to 3 of the element template put the bearer token into `graphql.authentication`, and the authentication type
       // into the top-level `authentication`.
       authentication: input.optional(input.context),
-      documentReturnFormat: input.optional(documentReturnFormat),
-      url,
+      documentReturnFormat: input.optional(REST_INPUTS.documentReturnFormat),
+      url: REST_INPUTS.url,
       method: input.optional(input.choice('GET', 'POST'), 'POST'),
       query: input.text,
       variables: input.optional(input.context),
-      headers,
-      connectionTimeoutInSeconds,
-      readTimeoutInSeconds,
-      storeResponse,
+      headers: REST_INPUTS.headers,
+      connectionTimeoutInSeconds: REST_INPUTS.connectionTimeoutInSeconds,
+      readTimeoutInSeconds: REST_INPUTS.readTimeoutInSeconds,
+      storeResponse: REST_INPUTS.storeResponse,
     }),
   },
   credentials: [...REST_CREDENTIALS, ...credentialsBelow('graphql.authentication')],

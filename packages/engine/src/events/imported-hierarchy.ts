@@ -169,28 +169,19 @@ const WRITERS: { readonly [T in InstanceEntry['type']]: (target: Target, entry: 
   },
 
   USER_TASK({ state, rootKey }, entry) {
-    const {
-      key,
-      startedListeners,
-      globalListeners,
-      variableDocumentKey,
-      updateSemantics,
-      actor,
-      actorSource,
-    } = entry;
     const inRoot = (value: UserTaskValue) => ({ ...value, rootProcessInstanceKey: rootKey });
     const value = { ...inRoot(entry.value), action: '', changedAttributes: [], variables: EMPTY_DOCUMENT };
     const requested = {
-      startedListeners,
-      globalListeners,
-      variableDocumentKey,
-      updateSemantics,
-      actor,
-      actorSource,
+      startedListeners: entry.startedListeners,
+      globalListeners: entry.globalListeners,
+      variableDocumentKey: entry.variableDocumentKey,
+      updateSemantics: entry.updateSemantics,
+      actor: entry.actor,
+      actorSource: entry.actorSource,
     };
     const taskChange =
       entry.state === 'CREATED' ? NO_CHANGE : { value: inRoot(entry.changedValue), ...requested };
-    state.userTasks.native.insert(key, { state: entry.state, value, change: taskChange });
+    state.userTasks.native.insert(entry.key, { state: entry.state, value, change: taskChange });
   },
 
   INCIDENT({ state }, { key, value, createdMs }) {

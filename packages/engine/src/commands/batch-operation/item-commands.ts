@@ -80,32 +80,19 @@ function suspensionChange(
   return [{ command: { valueType: 'PROCESS_INSTANCE_SUSPENSION', intent, key, value }, handler }];
 }
 
-function migration(
-  key: Key,
-  {
-    targetProcessDefinitionKey,
-    mappingInstructions,
-    mapsEqualIds,
-    resubscribedIds,
-    recreatedJobIds,
-    replacedFormIds,
-    updatedTaskIds,
-    rejectsConflicts,
-    acceptedConflictIds,
-  }: BatchOperationCreationValue,
-): ItemCommand {
+function migration(key: Key, plan: BatchOperationCreationValue): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
     processInstanceKey: key,
-    targetProcessDefinitionKey,
-    mappingInstructions,
-    mapsEqualIds,
-    resubscribedIds,
-    recreatedJobIds,
-    replacedFormIds,
-    updatedTaskIds,
-    reportsCompensations: rejectsConflicts,
-    rejectsConflicts,
-    acceptedConflictIds,
+    targetProcessDefinitionKey: plan.targetProcessDefinitionKey,
+    mappingInstructions: plan.mappingInstructions,
+    mapsEqualIds: plan.mapsEqualIds,
+    resubscribedIds: plan.resubscribedIds,
+    recreatedJobIds: plan.recreatedJobIds,
+    replacedFormIds: plan.replacedFormIds,
+    updatedTaskIds: plan.updatedTaskIds,
+    reportsCompensations: plan.rejectsConflicts,
+    rejectsConflicts: plan.rejectsConflicts,
+    acceptedConflictIds: plan.acceptedConflictIds,
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MIGRATION', intent: 'MIGRATE', key, value },
