@@ -66,9 +66,7 @@ export function namedObject<F extends Fields>(
 /** Returns the properties of a JSON object by name, or undefined if the JSON is not an object. */
 export function propertiesOf(json: JsonText, place: Place): ReadonlyMap<string, JsonText> | undefined {
   if (!json.startsWith('{')) return place.unreadable();
-  const properties = new Map<string, JsonText>();
-  for (const [name, value] of documentEntries(json as JsonDocument)) properties.set(name, value);
-  return properties;
+  return new Map(documentEntries(json as JsonDocument));
 }
 
 /** Rejects unknown properties, unless `unknownFields` allows them or the operation tolerates them. */

@@ -67,9 +67,7 @@ class DocumentReader {
   }
 
   async required(references: readonly JsonValue[] = []): Promise<readonly Part[]> {
-    const parts: Part[] = [];
-    for (const reference of references) parts.push(await this.#read(reference));
-    return parts;
+    return Array.fromAsync(references, (reference) => this.#read(reference));
   }
 
   /**

@@ -1,5 +1,5 @@
 /** The operations of the MCP client on tools, resources and prompts, and their responses (spec 34 §6.5). */
-import type { JsonObject, JsonValue } from '@grevy/client';
+import type { JsonObject } from '@grevy/client';
 import { type Client, ProtocolError, ProtocolErrorCode } from '@modelcontextprotocol/client';
 import { ConnectorInputError } from '../errors.js';
 import type { Documents } from '../gateway/documents.js';
@@ -44,7 +44,7 @@ export async function runOperation(client: Client, data: McpInputs, documents: D
       try {
         const params = { ...meta, name, arguments: withoutBigints(operation.arguments) };
         const { content: parts, structuredContent, isError } = await client.callTool(params, options);
-        const content = await inTurn(parts, (part) => withDocument(part, documents));
+        const content = await Array.fromAsync(parts, (part) => withDocument(part, documents));
         return { name, content, structuredContent, isError: isError === true };
       } catch (error) {
         const isWrongCall = error instanceof ProtocolError && error.code === INVALID_PARAMS;
@@ -63,7 +63,7 @@ export async function runOperation(client: Client, data: McpInputs, documents: D
     case 'resources/read': {
       const { contents } = await client.readResource({ ...meta, uri: operation.uri }, options);
       return {
-        contents: await inTurn(contents, async (part) => ({
+        contents: await Array.fromAsync(contents, async (part) => ({
           uri: part.uri,
           mimeType: part.mimeType ?? null,
           ...(await withDocument(part, documents)),
@@ -79,7 +79,7 @@ export async function runOperation(client: Client, data: McpInputs, documents: D
       const { description, messages } = await client.getPrompt(params, options);
       return {
         description,
-        messages: await inTurn(messages, async ({ role, content }) => ({
+        messages: await Array.fromAsync(messages, async ({ role, content }) => ({
           role,
           content: await withDocument(content, documents),
         })),
@@ -101,12 +101,6 @@ function asStrings(given: JsonObject): Record<string, string> {
   return Object.fromEntries(
     Object.entries(given).flatMap(([name, value]) => (value === null ? [] : [[name, plainText(value)]])),
   );
-}
-
-async function inTurn<T>(items: readonly T[], map: (item: T) => Promise<JsonValue>): Promise<JsonValue[]> {
-  const mapped: JsonValue[] = [];
-  for (const item of items) mapped.push(await map(item));
-  return mapped;
 }
 
 /** Stores images, audio and files as documents. As base64, they would fill the variables and the language model's context. */

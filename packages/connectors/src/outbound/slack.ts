@@ -99,8 +99,7 @@ const invite: Method = async (data, slack) => {
   const channel = isById
     ? trimmed(given.channelId ?? null, 'data.channelId')
     : await slack.channelId(trimmed(given.channelName, 'data.channelName'));
-  const ids: string[] = [];
-  for (const user of given.users) ids.push(await slack.userId(user));
+  const ids = await Array.fromAsync(given.users, (user) => slack.userId(user));
   return channelOf(await slack.call('conversations.invite', { channel, users: ids.join(',') }));
 };
 

@@ -48,11 +48,9 @@ export class IndexNames {
       this.#day = day;
       this.#ofDay.clear();
     }
-    const known = this.#ofDay.get(valueType);
-    if (known !== undefined) return known;
-    const name = `${this.template(valueType)}_${new Date(timestamp).toISOString().slice(0, 10)}`;
-    this.#ofDay.set(valueType, name);
-    return name;
+    const name = (): string =>
+      `${this.template(valueType)}_${new Date(timestamp).toISOString().slice(0, 10)}`;
+    return this.#ofDay.getOrInsertComputed(valueType, name);
   }
 }
 

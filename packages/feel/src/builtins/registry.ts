@@ -36,12 +36,7 @@ export const BUILTINS: readonly Builtin[] = [
   CAUGHT_ERROR_FUNCTION,
 ];
 
-const BY_NAME = new Map<string, Builtin[]>();
-for (const builtin of BUILTINS) {
-  const signatures = BY_NAME.get(builtin.name);
-  if (signatures === undefined) BY_NAME.set(builtin.name, [builtin]);
-  else signatures.push(builtin);
-}
+const BY_NAME = Map.groupBy(BUILTINS, ({ name }) => name);
 
 export function findBuiltin(
   name: string,

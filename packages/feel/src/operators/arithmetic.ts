@@ -53,9 +53,9 @@ export const divideValues: Operation = (left, right, state) => {
   }
   if (isDuration(right) && !right.isZero()) {
     const bothDaysTime = left instanceof DaysTimeDuration && right instanceof DaysTimeDuration;
-    if (bothDaysTime) return fromQuotient(left.dividedBy(right));
+    if (bothDaysTime) return Number(left.dividedBy(right));
     const bothMonths = left instanceof YearsMonthsDuration && right instanceof YearsMonthsDuration;
-    if (bothMonths) return fromQuotient(left.dividedBy(right));
+    if (bothMonths) return Number(left.dividedBy(right));
   }
   return invalid(`Can't divide '${textOf(left)}' by '${textOf(right)}'`, state);
 };
@@ -80,10 +80,6 @@ function concatenate(left: string, right: string): string {
 function divideDuration(duration: FeelDuration, divisor: FeelNumber): FeelValue {
   const { unscaled, scale } = toDecimal(divisor);
   return duration.dividedByNumber(unscaled, scale);
-}
-
-function fromQuotient(quotient: bigint): FeelValue {
-  return Number(quotient);
 }
 
 export function isDuration(value: FeelValue): value is FeelDuration {

@@ -50,7 +50,5 @@ export async function readWhole<Name extends ListName>(
   bundle: Bundle,
   name: Name,
 ): Promise<readonly BundleLists[Name][]> {
-  const items: BundleLists[Name][] = [];
-  for await (const item of bundle.read(name)) items.push(item);
-  return items;
+  return Array.fromAsync(bundle.read(name));
 }

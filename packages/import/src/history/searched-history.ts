@@ -118,8 +118,7 @@ class SearchedHistory {
           parentProcessInstanceKey: processInstanceKey,
         })
       : [];
-    const ofCalled: (readonly HistoryEntry[])[] = [];
-    for (const child of called) ofCalled.push(await this.entriesOf(child));
+    const ofCalled = await Array.fromAsync(called, (child) => this.entriesOf(child));
     return [...entries, ...ofCalled.flat()];
   }
 

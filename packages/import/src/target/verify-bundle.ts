@@ -7,7 +7,6 @@ import {
   keyToText,
   type MessageEntry,
   partitionOfKey,
-  type ResourceEntry,
 } from '@grevy/protocol';
 import type { Bundle } from '../bundle/bundle.js';
 import type { Hierarchy } from '../bundle/bundle-item.js';
@@ -84,8 +83,7 @@ class Verification {
 
   async resources(): Promise<void> {
     const { entries } = await this.#selection.resources(this.bundle);
-    const stored: ResourceEntry[] = [];
-    for await (const entry of readResources(this.server)) stored.push(entry);
+    const stored = await Array.fromAsync(readResources(this.server));
     for (const difference of entryDifferences(entries, stored)) this.#differs(difference);
     for (const { partitionId, resources } of this.state.status.partitions)
       if (resources !== entries.length)

@@ -70,11 +70,9 @@ type Spelling = (character: string) => string;
 
 function patternOf(piece: string, spell: Spelling, flags: 'g' | 'y'): RegExp {
   const key = `${flags} ${spell === spellingsOf ? 'plain' : 'base64'} ${piece}`;
-  const known = PATTERNS.get(key);
-  if (known !== undefined) return known;
-  const pattern = new RegExp(Array.from(piece, (character) => spell(character)).join(''), flags);
-  PATTERNS.set(key, pattern);
-  return pattern;
+  const compile = (): RegExp =>
+    new RegExp(Array.from(piece, (character) => spell(character)).join(''), flags);
+  return PATTERNS.getOrInsertComputed(key, compile);
 }
 
 /**

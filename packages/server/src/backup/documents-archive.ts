@@ -66,18 +66,14 @@ async function* archivedDocuments(
   if (first === undefined) return;
   if (entries.length === 1) yield* archivedDocument(storage, first);
   else if (entries.reduce((sum, { size }) => sum + size, 0) <= BACKUP_SLICE_BYTES) {
-    yield* await Promise.all(entries.map((entry) => concatenated(archivedDocument(storage, entry))));
+    yield* await Promise.all(
+      entries.map(async (entry) => Buffer.concat(await Array.fromAsync(archivedDocument(storage, entry)))),
+    );
   } else {
     const half = Math.ceil(entries.length / 2);
     yield* archivedDocuments(storage, entries.slice(0, half));
     yield* archivedDocuments(storage, entries.slice(half));
   }
-}
-
-async function concatenated(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
-  const pieces: Uint8Array[] = [];
-  for await (const piece of stream) pieces.push(piece);
-  return Buffer.concat(pieces);
 }
 
 async function* archivedDocument(storage: ObjectStorage, entry: DocumentEntry): AsyncGenerator<Uint8Array> {

@@ -120,10 +120,9 @@ export async function catchUpFromLocalLogs(
   partitions: LocalPartitions,
   positionOf: (partitionId: number) => number,
 ): Promise<readonly HistoryDeletionValue[]> {
-  const deletions: (readonly HistoryDeletionValue[])[] = [];
-  for (const [id, directories] of partitions) {
-    deletions.push(await withLocalPast(id, directories, (past) => catchUp(readModel, past, positionOf(id))));
-  }
+  const deletions = await Array.fromAsync(partitions, ([id, directories]) =>
+    withLocalPast(id, directories, (past) => catchUp(readModel, past, positionOf(id))),
+  );
   return deletions.flat();
 }
 

@@ -25,13 +25,10 @@ export function waitingTokens(state: EngineState, processInstanceKey: Key): read
 
 function tokensIn(state: EngineState, scope: ElementInstance): readonly WaitingToken[] {
   const children = [...state.childrenOf(scope.key)];
-  const joins = new Map<string, string[]>();
-  for (const { gatewayId, sequenceFlowId } of scope.takenSequenceFlows) {
-    joins.set(gatewayId, [...(joins.get(gatewayId) ?? []), sequenceFlowId]);
-  }
-  const atJoins = [...joins].map(([elementId, flowIds]) => ({
+  const joins = Map.groupBy(scope.takenSequenceFlows, ({ gatewayId }) => gatewayId);
+  const atJoins = [...joins].map(([elementId, flows]) => ({
     elementId,
-    reason: `for its other incoming flows; ${quotedList(flowIds)} ${flowIds.length === 1 ? 'has' : 'have'} been taken`,
+    reason: `for its other incoming flows; ${quotedList(flows.map((flow) => flow.sequenceFlowId))} ${flows.length === 1 ? 'has' : 'have'} been taken`,
   }));
   const inside = children.flatMap((child) => {
     const own = reasonsOf(state, child);
@@ -94,7 +91,7 @@ function jobReason(state: EngineState, jobKey: Key): readonly string[] {
   }
   if (job.state === 'ACTIVATED') {
     return [
-      `for the worker '${worker}', which has its job of type '${type}'${listener} until ${isoText(deadline)}`,
+      `for the worker '${worker}', which has its job of type '${type}'${listener} until ${new Date(deadline).toISOString()}`,
     ];
   }
   return [`for a worker that takes jobs of type '${type}'${listener}`];
@@ -119,9 +116,5 @@ function elsewhere(targetElementId: string, { value }: ElementInstance): string 
 }
 
 function dateText(epochMs: number): string {
-  return `at ${isoText(epochMs)}`;
-}
-
-function isoText(epochMs: number): string {
-  return new Date(epochMs).toISOString();
+  return `at ${new Date(epochMs).toISOString()}`;
 }

@@ -30,8 +30,7 @@ export async function layout(given: readonly string[], options: LayoutOptions): 
     (file) => /\.bpmn$/i.test(file) || (paths.includes(file) && !/\.(dmn|form|rpa)$/i.test(file)),
   );
   if (found.length === 0) throw new CommandFailure(`There is no BPMN file in ${paths.join(', ')}.`);
-  const files: Outcome[] = [];
-  for (const file of found) files.push(await layOutFile(file, options));
+  const files = await Array.fromAsync(found, (file) => layOutFile(file, options));
   const ok = files.every(({ status }) => status === 'complete' || status === 'saved');
   printResult(options, files.map((each) => `${each.file}: ${formatOutcome(each)}`).join('\n'), { ok, files });
   if (!ok) throw new SilentFailure();

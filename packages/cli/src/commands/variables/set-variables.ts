@@ -74,8 +74,7 @@ export async function setVariables(
       if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
       // Leave out the instances that already have all the variables, so that the confirmation prompt shows the right count. The
       // engine still checks for itself whether a variable is missing.
-      const having: ReadonlySet<string>[] = [];
-      for (const name of names) having.push(await instancesWith(name, keys, rest));
+      const having = await Array.fromAsync(names, (name) => instancesWith(name, keys, rest));
       return found.filter(({ processInstanceKey }) => !having.every((each) => each.has(processInstanceKey)));
     };
     return runBatchOperation<Row>(

@@ -126,10 +126,10 @@ export class RunningRows {
   }
 
   async #among<Row>(resource: string, field: string, keys: readonly string[]): Promise<Row[]> {
-    const rows: Row[] = [];
-    for (const $in of inParts(keys))
-      for (const row of await this.api.all<Row>(resource, { [field]: { $in } })) rows.push(row);
-    return rows;
+    const parts = await Array.fromAsync(inParts(keys), ($in) =>
+      this.api.all<Row>(resource, { [field]: { $in } }),
+    );
+    return parts.flat();
   }
 
   async #whole(variables: Variable[]): Promise<Variable[]> {
