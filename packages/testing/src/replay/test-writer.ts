@@ -29,7 +29,7 @@ import {
   variableName,
 } from '../scenario/scenario-test.js';
 import type { SimulatedStep } from '../scenario/step.js';
-import { call, text } from '../scenario/test-code.js';
+import { call } from '../scenario/test-code.js';
 import { commandLine, found } from './command-lines.js';
 import { triggerOf } from './recorded-instance.js';
 import { RecordedResources, type Deployment } from './recorded-resources.js';
@@ -47,7 +47,6 @@ export interface TestSource {
 }
 
 const SECOND_MS = 1_000;
-const FILE_URL = /new URL\(\S+ import\.meta\.url\)/g;
 
 export class TestWriter implements ReplayEngine {
   readonly lines: string[] = [];
@@ -218,13 +217,8 @@ export class TestWriter implements ReplayEngine {
     for (const files of deployments) {
       this.#namesActors ||= readsActors(files);
       const paths = files.map(({ name }) => this.#source.pathOf(name));
-      const names = files.values().map(({ linkedAs }) => linkedAs);
-      // A file that is deployed by its URL gets the name under which it is saved, and no task links that name.
-      const line = deployLine(paths).replaceAll(FILE_URL, (url) => {
-        const name = names.next().value;
-        return name === undefined ? url : `{ name: ${text(name)}, content: readFileSync(${url}) }`;
-      });
-      this.lines.push(line);
+      const names = files.map(({ linkedAs }) => linkedAs);
+      this.lines.push(deployLine(paths, names));
       this.#engine.deploy(files.map(({ name, linkedAs = name, content }) => ({ name: linkedAs, content })));
     }
   }

@@ -60,8 +60,12 @@ export function testText(
   ].join('\n');
 }
 
-export function deployLine(paths: readonly string[]): string {
-  const files = paths.map((path) => `new URL(${text(relativeUrl(path))}, import.meta.url)`);
+/** @param names for each path, the name under which the file is deployed if that is not the name in the path */
+export function deployLine(paths: readonly string[], names: readonly (string | undefined)[] = []): string {
+  const files = paths.map((path, index) => {
+    const [url, name] = [`new URL(${text(relativeUrl(path))}, import.meta.url)`, names[index]];
+    return name === undefined ? url : `{ name: ${text(name)}, content: readFileSync(${url}) }`;
+  });
   return `await engine.deploy(${files.join(', ')});`;
 }
 
