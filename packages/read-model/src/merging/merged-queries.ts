@@ -32,6 +32,7 @@ function shardsFor<Query, Result>(
   const ask = ({ readModel }: Shard, query: Query) =>
     readModel.ask(name, query as never, access).then(count) as Promise<Result>;
   return {
+    size: shards.all.length,
     askAll: (query) => Promise.all(shards.all.map((shard) => ask(shard, query))),
     askOwner: (key, query) => ask(shards.ofKey(key), query),
     askOwners: (keys, queryOf) =>

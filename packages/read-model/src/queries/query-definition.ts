@@ -40,6 +40,8 @@ type Execution<Query, Result> =
 
 /** The ways to send one query to the shards, with the access of its caller. */
 export interface QueryShards<Query, Result> {
+  /** The number of shards. A single server has one. */
+  readonly size: number;
   askAll(query: Query): Promise<readonly Result[]>;
   /** Queries the shard of the partition that the key belongs to. */
   askOwner(key: string, query: Query): Promise<Result>;

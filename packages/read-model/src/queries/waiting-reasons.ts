@@ -57,7 +57,7 @@ export async function causeCounter<Query, Result>(
 ): Promise<(waitState: WaitState) => WaitState> {
   const keys = waitStates.flatMap(({ reason }) => (reason.kind === 'INCIDENT' ? reason.incidentKey : []));
   const ask = () => shards.of(INCIDENT_CAUSES).askAll({ limit: EVERY_ROW.limit, incidentKeys: keys });
-  const parts = keys.length === 0 ? [] : (await ask().catch(() => [])).flat();
+  const parts = keys.length === 0 || shards.size === 1 ? [] : (await ask().catch(() => [])).flat();
   // A cause has one id in all versions of its process, but its incidents are counted for each version.
   const causes = [...Map.groupBy(parts, (part) => `${part.processDefinitionKey} ${part.causeId}`).values()];
   return ({ reason, ...place }) => {
