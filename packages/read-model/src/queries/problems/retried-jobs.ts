@@ -34,15 +34,15 @@ type JobRow = Record<'key' | 'phase' | 'failures' | 'firstMs' | 'isInStreak', nu
   message: string | null;
 };
 
-/** How the error messages begin with which a gateway or a client hands back a job that no handler has seen. */
-const HANDED_BACK = Object.values(UNDELIVERED_JOB_MESSAGES);
+/** How the error messages begin with which a gateway or a client yields a job that no handler has seen. */
+const YIELDED = Object.values(UNDELIVERED_JOB_MESSAGES);
 
-const isReal = (text: string) => HANDED_BACK.map((start) => `${text} NOT GLOB '${start}*'`).join(' AND ');
+const isReal = (text: string) => YIELDED.map((start) => `${text} NOT GLOB '${start}*'`).join(' AND ');
 
 const REAL_FAILURES = `jobFailures WHERE job = key AND ${isReal('message')}`;
 
 /**
- * The SQL condition for failing jobs. A job that was last handed back is failing only if it has also timed out or really failed,
+ * The SQL condition for failing jobs. A job that was last yielded is failing only if it has also timed out or really failed,
  * unless that failure raised an incident, which somebody has resolved since.
  */
 const IS_FAILING = `${IS_RETRIED_JOB} AND (errorMessage IS NULL OR ${isReal('errorMessage')} OR state = ${JOB_STATES.indexOf('TIMED_OUT')}
