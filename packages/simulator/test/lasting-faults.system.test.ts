@@ -81,3 +81,42 @@ test('given that all disks are slow, when the leader is killed, then a successor
   expect(leaders()).toHaveLength(1);
   expect(brokers.broker(leaders()[0])?.partitions[0].epoch).toBeLessThanOrEqual(3);
 });
+
+/** Both other brokers lose a leadership twice while they run, and then the leader is isolated (seed 93048 of `--cluster`). */
+async function givenTwiceDeposedFollowers() {
+  const cluster = await givenCluster();
+  const { brokers, pass } = cluster;
+  for (const nodeId of [0, 1, 0, 1, 2]) {
+    const others = brokers.processes.filter((_, each) => each !== nodeId);
+    for (const other of others) other.hang();
+    while (!brokers.leadsAll(nodeId)) await pass(500);
+    for (const other of others) other.wakeUp();
+    await pass(1000);
+  }
+  const leader = brokers.processes[2];
+  for (const other of brokers.processes.slice(0, 2)) {
+    cluster.network.cut(leader, other);
+    cluster.network.cut(other, leader);
+  }
+  for (const stream of brokers.streams) stream.unreachableFrom.add(leader);
+  return { ...cluster, hasNewLeader: () => cluster.leaders().some((nodeId) => nodeId !== 2) };
+}
+
+test('given followers that were deposed twice, then they replace an isolated leader after 16 election timeouts', async () => {
+  const { pass, hasNewLeader } = await givenTwiceDeposedFollowers();
+
+  await pass(42_000);
+
+  expect(hasNewLeader()).toBe(true);
+});
+
+test.fails(
+  'given followers that were deposed twice, then they replace an isolated leader within 30 s',
+  async () => {
+    const { pass, hasNewLeader } = await givenTwiceDeposedFollowers();
+
+    await pass(30_000);
+
+    expect(hasNewLeader()).toBe(true);
+  },
+);
