@@ -110,13 +110,10 @@ test('given followers that were deposed twice, then they replace an isolated lea
   expect(hasNewLeader()).toBe(true);
 });
 
-test.fails(
-  'given followers that were deposed twice, then they replace an isolated leader within 30 s',
-  async () => {
-    const { pass, hasNewLeader } = await givenTwiceDeposedFollowers();
+test('given followers that were deposed twice, then they replace an isolated leader within 30 s', async () => {
+  const { pass, hasNewLeader } = await givenTwiceDeposedFollowers();
 
-    await pass(30_000);
+  await pass(30_000);
 
-    expect(hasNewLeader()).toBe(true);
-  },
-);
+  expect(hasNewLeader()).toBe(true);
+});

@@ -54,6 +54,12 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
     fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
   },
   {
+    file: 'packages/simulator/test/lasting-faults.system.test.ts',
+    test: 'given followers that were deposed twice, then they replace an isolated leader within 30 s',
+    fault:
+      'The election backoff cannot tell a leader that is cut off from one that processes a slow command.',
+  },
+  {
     file: 'packages/feel/test/forms/feelin.system.test.ts',
     test: 'compares with the copy of feelin that form-js loads',
     fault:

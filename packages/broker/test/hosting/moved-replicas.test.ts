@@ -47,6 +47,7 @@ async function start(configuration: ClusterConfiguration, nodeId = 0): Promise<v
     cluster: {
       nodeId,
       configuration: source,
+      links: {},
       joined: () => undefined,
       close: () => Promise.resolve(),
       async openPartition({ partitionId }, { cancelled }) {
