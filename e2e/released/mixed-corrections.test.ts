@@ -17,7 +17,8 @@ it.skipIf(RELEASE === undefined || NATS_SERVER === undefined)(
   'both gateways edit a row, and word the rejection of a shortened list',
   { timeout: 400_000 },
   async () => {
-    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 2, firstEntry: RELEASE });
+    const env = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
+    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 2, firstEntry: RELEASE, env });
     onTestFinished(() => cluster.destroy());
     // The upgraded broker leads partition 2.
     const [older, newer] = [cluster.broker(0), await restart(cluster, 1)];

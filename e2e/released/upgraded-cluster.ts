@@ -66,7 +66,10 @@ export async function restart(cluster: RunningCluster, nodeId: number, release?:
   const broker = await cluster.startBroker(nodeId, release);
   const calls = new GatewayCalls(broker.address);
   const leader = async () => {
-    await managementOf(broker).post('/actuator/rebalance');
+    expect(
+      (await managementOf(broker).post('/actuator/rebalance')).status,
+      'the endpoint is enabled',
+    ).not.toBe(404);
     return (await topologyOf(calls)).leaders.get(nodeId + 1);
   };
   await expect.poll(leader, { ...EVENTUALLY, interval: 1000 }).toBe(nodeId);
