@@ -118,6 +118,8 @@ describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', { timeou
   });
 
   test('name workers, people, connectors and exporters', async () => {
+    // The webhook posts only new incidents, so its target has to be down before the first of them.
+    exportStatus = 503;
     await advance(0);
     await start('account', 100);
     for (const [index, { jobKey }] of (await take('account', 100)).entries()) {
@@ -136,7 +138,6 @@ describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', { timeou
       await advance(100_000);
       for (let left = 6; left > 0;) left -= (await complete(await take('charge', 6, 60_000))).length;
     }
-    exportStatus = 503;
     await advance(1);
     await start('review', 3);
     await reportConnector('SASL authentication failed.');
