@@ -77,7 +77,7 @@ export type { Queries } from './queries/queries.js';
 export type * from './queries/cases/cases.js';
 export type * from './queries/definition-resource.js';
 export type * from './queries/definition-statistics.js';
-export { replayLinesOf } from './queries/instance-records.js';
+export { replayLinesOf } from './queries/replay-records.js';
 export type { NextStepResult } from './queries/next-step.js';
 export type { FoundRequest, RequestPlace } from './queries/requests.js';
 export type * from './queries/incident-statistics.js';

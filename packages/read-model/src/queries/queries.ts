@@ -37,7 +37,7 @@ import { MISSED_MESSAGES } from './instance-events/missed-messages.js';
 import { INSTANCE_OUTCOMES } from './instance-outcomes.js';
 import { INSTANCE_FINGERPRINTS } from './instance-fingerprints.js';
 import { INSTANCE_HISTORY } from './instance-history.js';
-import { INSTANCE_RECORDS } from './instance-records.js';
+import { REPLAY_RECORDS } from './replay-records.js';
 import { INSTANCE_STEPS } from './instance-steps.js';
 import { JOB_ACTIVITY } from './job-activity.js';
 import { JOB_FAILURES } from './job-failures.js';
@@ -100,7 +100,7 @@ const DEFINITIONS = {
   'instance-outcomes': INSTANCE_OUTCOMES,
   'instance-events': INSTANCE_EVENTS,
   'instance-history': INSTANCE_HISTORY,
-  'replay-records': INSTANCE_RECORDS,
+  'replay-records': REPLAY_RECORDS,
   'instance-steps': INSTANCE_STEPS,
   'job-activity': JOB_ACTIVITY,
   'job-failures': JOB_FAILURES,

@@ -5,7 +5,7 @@ import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '../../testing/src/index.js';
 import { replay } from '../../testing/src/replay/index.js';
 import { Projection } from '../src/projection/projection.js';
-import { instanceRecords, replayLinesOf } from '../src/queries/instance-records.js';
+import { replayRecords, replayLinesOf } from '../src/queries/replay-records.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { Case, JOB, WAIT } from './support/case.js';
 
@@ -24,7 +24,7 @@ function kept(processInstanceKey: string) {
   const projection = new Projection(database, 1);
   for (const record of engine.records) projection.apply(record);
   projection.write();
-  const found = instanceRecords(database, { processInstanceKey }, FULL_ACCESS);
+  const found = replayRecords(database, { processInstanceKey }, FULL_ACCESS);
   database.close();
   return found;
 }

@@ -26,7 +26,7 @@ import type { UnknownOutcome } from '../storage/states.js';
 import { type AboutInstance, askOwnerOfInstance, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
 
-export interface InstanceRecords {
+export interface ReplayRecords {
   /** The record of a deployed file is already JSON text, because its bytes could not pass between brokers. */
   readonly records: readonly (InstanceRecord | string)[];
   /** The reason why no test can be made from the records. Null if a test can be made. */
@@ -86,9 +86,9 @@ const SCRIPTS = `
   SELECT s.key, resourceId, version, resourceName, content FROM linkedResources s JOIN resources r ON r.key = s.key
   WHERE s.key IN (SELECT max(key) FROM linkedResources WHERE tenantId = ? GROUP BY resourceId)`;
 
-export const INSTANCE_RECORDS: QueryDefinition<AboutInstance, InstanceRecords | undefined> = {
+export const REPLAY_RECORDS: QueryDefinition<AboutInstance, ReplayRecords | undefined> = {
   permission: 'of-each-kind',
-  run: instanceRecords,
+  run: replayRecords,
   merge: askOwnerOfInstance,
   mask: (result, _query, masking) => {
     const instances = (result?.records ?? []).flatMap((record) =>
@@ -102,11 +102,11 @@ export const INSTANCE_RECORDS: QueryDefinition<AboutInstance, InstanceRecords | 
   },
 };
 
-export function instanceRecords(
+export function replayRecords(
   database: Database,
   { processInstanceKey }: AboutInstance,
   access: Access,
-): InstanceRecords | undefined {
+): ReplayRecords | undefined {
   if (!isVisible(database, processInstanceKey, access)) return undefined;
   const root = keyOf(processInstanceKey);
   const list = new RecordList(partitionOfKey(root as Key));
@@ -139,7 +139,7 @@ export function instanceRecords(
 }
 
 /** Serializes the records as the lines that `grevy replay` reads. */
-export function replayLinesOf({ records }: InstanceRecords): string {
+export function replayLinesOf({ records }: ReplayRecords): string {
   return records
     .map((each) => `${typeof each === 'string' ? each : recordToJsonIn('8.10', each)}\n`)
     .join('');
@@ -149,7 +149,7 @@ function isFile(record: FileRecord | InstanceRecord): record is FileRecord {
   return 'resource' in record.value;
 }
 
-function refused(missingPermission: Permission): InstanceRecords {
+function refused(missingPermission: Permission): ReplayRecords {
   return { records: [], gap: null, missingPermission };
 }
 
