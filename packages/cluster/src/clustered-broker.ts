@@ -44,7 +44,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
   const { cluster, settings, broker, member, mayJoin, openDisk, hasAlerts, threads } = options;
   const { version, host, port, logger, runtime, isReadModelCaughtUp, leadership } = broker;
   const { channel, configuration, appliedVersion } = cluster;
-  const { nodeId } = settings;
+  const { nodeId, credentials } = settings;
   const presence = new BrokerPresence({ member, channel, runtime, logger });
   const { channels, view } = presence;
   const bus = new ClusterBus({ view, channels, runtime, nodeId, onWork: presence.markBusy });
@@ -83,8 +83,7 @@ export function clusteredBroker(options: ClusteredBrokerOptions): JoinedCluster 
     joined(own) {
       channels.accept(own.serve);
       bus.joined(own.bus);
-      const requiresCredentials = settings.credentials === 'required' || undefined;
-      const identity = { nodeId, version, host, port, shape, route: options.route, requiresCredentials };
+      const identity = { nodeId, version, host, port, shape, route: options.route, credentials };
       const { electionTimeoutMs } = leadership;
       const membership = presence.join(
         {

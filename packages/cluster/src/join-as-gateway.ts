@@ -64,8 +64,8 @@ export async function joinAsGateway(
   // has no data of its own that could be harmed.
   new UpgradeWindow(channel, runtime, logger);
   // Each gateway checks its own callers, so one whose security settings were forgotten would open a protected cluster to everybody.
-  const isUsable = ({ requiresCredentials }: NodeHeartbeat): boolean => {
-    if (requiresCredentials !== true || settings.credentials !== 'unstated') return true;
+  const isUsable = ({ credentials }: NodeHeartbeat): boolean => {
+    if (credentials !== 'required' || settings.credentials !== 'unstated') return true;
     refusal = NO_SECURITY_SETTINGS;
     return false;
   };

@@ -52,8 +52,7 @@ export async function shareBroker(
     joined(own) {
       broker = own;
       channels.accept(own.serve);
-      const requiresCredentials = settings.credentials === 'required' || undefined;
-      const identity = { nodeId, version, host, port, shape, requiresCredentials };
+      const identity = { nodeId, version, host, port, shape, credentials: settings.credentials };
       const membership = presence.join({ ...identity, configuration: own.configuration }, own.syncMs);
       const addPartitions = () => {
         for (const partitionId of partitionsToOpen(own.configuration.current, nodeId)) {

@@ -275,7 +275,7 @@ export class Membership {
     const heartbeat: NodeHeartbeat = {
       ...this.identity,
       route: this.#options.route,
-      requiresCredentials: this.#options.requiresCredentials,
+      credentials: this.#options.credentials,
       wallMs: runtime.now(),
       featureLevel: LATEST_FEATURE_LEVEL,
       configurationVersion: appliedVersion?.() ?? configuration?.current.version,

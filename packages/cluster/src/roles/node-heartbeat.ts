@@ -2,6 +2,7 @@
 import type { DiskSpace } from '@grevy/broker';
 import type { TransferProgress } from '@grevy/protocol';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';
+import type { MemberSettings } from '../cluster-settings.js';
 import { isClusterLayout, type AnnouncedCluster } from '../configuration/cluster-layout.js';
 import { isObject } from '../jetstream/jetstream-api.js';
 import { isClusterDimensions } from '@grevy/scaling';
@@ -70,8 +71,8 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly member: string;
   /** Whether the broker belongs to a copy of a cluster that was restored from a backup. */
   readonly isCopy?: true;
-  /** Whether the broker's settings require credentials from clients. Releases before 2.0 omit this. */
-  readonly requiresCredentials?: true | undefined;
+  /** What the broker's settings say about the credentials of clients. Releases before 2.0 omit this. */
+  readonly credentials?: MemberSettings['credentials'];
   readonly version: string;
   /** The address that is advertised to clients. */
   readonly host: string;
