@@ -5,11 +5,12 @@ import { chmod, cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { afterEach, describe, expect, test } from 'vitest';
+import { afterEach, describe, expect, onTestFailed, test } from 'vitest';
 import { parse } from 'yaml';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
 import { NATS_SERVER } from '@grevy/test-support/cluster/running-cluster';
+import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { topologyOf } from '@grevy/test-support/cluster/seen-topology';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
@@ -92,6 +93,8 @@ async function ownComposeFile(): Promise<readonly Container[]> {
     .map(([name, { environment }]) => ({ names: [name], environment }));
 }
 
+const hostOf = (index: number) => `127.0.0.${101 + index}`;
+
 /** The containers as processes, each with an address of its own and the directories of the image. */
 class Containers {
   readonly #processes: { readonly process: ChildProcess; readonly ended: Promise<unknown> }[] = [];
@@ -100,14 +103,13 @@ class Containers {
 
   async start(containers: readonly Container[]): Promise<void> {
     this.#directory = await mkdtemp(join(tmpdir(), 'grevy-containers-'));
-    const addressOf = (index: number) => `127.0.0.${101 + index}`;
     const names = containers.flatMap((container, index) =>
-      container.names.map((name) => [name, addressOf(index)] as const),
+      container.names.map((name) => [name, hostOf(index)] as const),
     );
     // The longest first: a name may be the beginning of another one.
     names.sort(([one], [other]) => other.length - one.length);
     for (const [index, container] of containers.entries()) {
-      const own = addressOf(index);
+      const own = hostOf(index);
       const toAddresses = (value: string | number) =>
         names.reduce(
           (text, [name, address]) =>
@@ -123,7 +125,15 @@ class Containers {
   }
 
   addressOf(index: number): string {
-    return `127.0.0.${101 + index}:26500`;
+    return `${hostOf(index)}:26500`;
+  }
+
+  /** Whether every container passes its readiness probe. */
+  async areReady(): Promise<boolean> {
+    const probes = this.#processes.map((_, index) =>
+      new ManagementCalls(`${hostOf(index)}:9600`).get('/ready'),
+    );
+    return (await Promise.all(probes)).every(({ status }) => status === 204);
   }
 
   async stop(): Promise<void> {
@@ -168,31 +178,28 @@ class Containers {
 // Only Linux has so many addresses of its own.
 describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')('three brokers start', () => {
   let containers: Containers;
-  afterEach(() => containers.stop(), 60_000);
+  afterEach(() => containers.stop());
 
   test.each([
     ['the compose file of this repository', ownComposeFile, [3, 4]],
     ['the Helm chart of 8.3', () => Promise.resolve(HELM), [3]],
-  ])(
-    'with %s',
-    async (_, read, gateways) => {
-      containers = new Containers();
-      await containers.start(await read());
+  ])('with %s', async (_, read, gateways) => {
+    containers = new Containers();
+    onTestFailed(() => console.error(containers.output));
+    await containers.start(await read());
+    // Partitions have leaders before their brokers have finished starting, which takes a slow machine longer than a request may.
+    await expect.poll(() => containers.areReady(), { timeout: 120_000, interval: 200 }).toBe(true);
 
-      for (const gateway of gateways) {
-        const calls = new GatewayCalls(containers.addressOf(gateway));
-        const leaders = async () => (await topologyOf(calls).catch(() => undefined))?.leaders.size;
-        await expect
-          .poll(leaders, { timeout: 60_000, interval: 200, message: containers.output })
-          .toBe(PARTITIONS);
-        const content = Buffer.from(chargeProcess('orders'));
-        await calls.call('DeployResource', { resources: [{ name: 'orders.bpmn', content }] });
-        const instance = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
-        const created = await calls.callOnceDeployed('CreateProcessInstance', instance);
-        expect(created).toMatchObject({ bpmnProcessId: 'orders' });
-        calls.close();
-      }
-    },
-    120_000,
-  );
+    for (const gateway of gateways) {
+      const calls = new GatewayCalls(containers.addressOf(gateway));
+      const leaders = async () => (await topologyOf(calls).catch(() => undefined))?.leaders.size;
+      await expect.poll(leaders, { timeout: 60_000, interval: 200 }).toBe(PARTITIONS);
+      const content = Buffer.from(chargeProcess('orders'));
+      await calls.call('DeployResource', { resources: [{ name: 'orders.bpmn', content }] });
+      const instance = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
+      const created = await calls.callOnceDeployed('CreateProcessInstance', instance);
+      expect(created).toMatchObject({ bpmnProcessId: 'orders' });
+      calls.close();
+    }
+  });
 });
