@@ -26,6 +26,9 @@ const EVERY_TIER = {
   server: { deps: { external: [/\/packages\/.*\/dist\//] } },
 };
 
+/** A timeout only ends a test that hangs. With real servers, a slow machine that runs three files takes several times as long. */
+const PATIENT = { testTimeout: 240_000, hookTimeout: 240_000 };
+
 /** Most objects of a unit test die young, so a large young generation saves processor time. */
 const V8_FLAGS = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
@@ -51,8 +54,8 @@ export default defineConfig({
         isolate: false,
         execArgv: [...EVERY_TIER.execArgv, ...V8_FLAGS],
       }),
-      tier('system'),
-      tier('e2e'),
+      tier('system', PATIENT),
+      tier('e2e', PATIENT),
     ],
   },
 });

@@ -13,7 +13,7 @@ const program = await c8ctl();
 const run = promisify(execFile);
 
 // Every command is a program that starts.
-describe.skipIf(program === undefined)('c8ctl', { timeout: 120_000 }, () => {
+describe.skipIf(program === undefined)('c8ctl', () => {
   let server: RunningServer;
   let directory: string;
   beforeAll(async () => {

@@ -18,7 +18,7 @@ const LEASE_MS = 3_600_000;
 const PATIENTLY = { timeout: 20_000, interval: 20 };
 const java = await javaDriver('8.5.25', true);
 
-describe.each(['own', 'platform'])('a gateway with the %s HTTP/2', { timeout: 90_000 }, (http2) => {
+describe.each(['own', 'platform'])('a gateway with the %s HTTP/2', (http2) => {
   let server: Awaited<ReturnType<typeof startServer>>;
   let other: GrevyClient;
   let management: ManagementCalls;
@@ -32,7 +32,7 @@ describe.each(['own', 'platform'])('a gateway with the %s HTTP/2', { timeout: 90
     });
     other = new GrevyClient({ transport: inProcess(server) });
     management = new ManagementCalls(`127.0.0.1:${server.managementAddress.port}`);
-  }, 60_000);
+  });
   afterAll(async () => {
     await other.close();
     await server.stop();

@@ -70,7 +70,7 @@ async function creations(): Promise<Readonly<Record<string, number>>> {
   return counts;
 }
 
-it('a stop of the server creates nothing twice', { timeout: 180_000 }, async () => {
+it('a stop of the server creates nothing twice', async () => {
   const first = (server = await startWithoutHistory({ ...settings, port: await freePort() }));
   const names = Object.keys(clients).filter((name) => clients[name] !== undefined);
   const expected = Object.fromEntries(names.map((name) => [name, CALLS]));

@@ -17,7 +17,7 @@ let wanted: RunningServer;
 beforeAll(async () => {
   usual = await startServer(['--ephemeral']);
   wanted = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2' });
-}, 120_000);
+});
 afterAll(async () => {
   await Promise.all([usual.stop(), wanted.stop()]);
   rmSync(directory, { recursive: true });

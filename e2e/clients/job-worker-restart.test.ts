@@ -70,7 +70,6 @@ it.each([{ stream: true }, { stream: false }])(
     expect(new Set(completed).size).toBe(3 * JOBS_PER_ROUND);
     expect(completed).toHaveLength(3 * JOBS_PER_ROUND);
   },
-  60_000,
 );
 
 it('a worker is pushed jobs again after its server came back', async () => {

@@ -50,36 +50,32 @@ afterEach(async () => {
   await server.stop();
 });
 
-it.skipIf(process.platform === 'win32')(
-  'loses no job and no connection',
-  async () => {
-    // Given
-    await until(() => said.includes('stream'), 'the stream is open');
-    const [before = ''] = await startWork(client, 'work', 1);
-    await until(() => said.includes(before), 'a job was pushed');
+it.skipIf(process.platform === 'win32')('loses no job and no connection', async () => {
+  // Given
+  await until(() => said.includes('stream'), 'the stream is open');
+  const [before = ''] = await startWork(client, 'work', 1);
+  await until(() => said.includes(before), 'a job was pushed');
 
-    // When
-    await freezeProcess(worker);
-    const meanwhile = new Set(await startWork(client, 'work', 3));
-    const other = client.openWorker({
-      type: 'work',
-      autoComplete: true,
-      handler: async ({ processInstanceKey }) => {
-        meanwhile.delete(processInstanceKey);
-      },
-    });
+  // When
+  await freezeProcess(worker);
+  const meanwhile = new Set(await startWork(client, 'work', 3));
+  const other = client.openWorker({
+    type: 'work',
+    autoComplete: true,
+    handler: async ({ processInstanceKey }) => {
+      meanwhile.delete(processInstanceKey);
+    },
+  });
 
-    // Then
-    await until(() => meanwhile.size === 0, 'another worker has done its jobs');
-    await other.close();
+  // Then
+  await until(() => meanwhile.size === 0, 'another worker has done its jobs');
+  await other.close();
 
-    // When
-    worker.kill('SIGCONT');
-    const [after = ''] = await startWork(client, 'work', 1);
+  // When
+  worker.kill('SIGCONT');
+  const [after = ''] = await startWork(client, 'work', 1);
 
-    // Then
-    await until(() => said.includes(after), 'it has jobs again');
-    expect(said.match(/stream/g)).toHaveLength(1);
-  },
-  60_000,
-);
+  // Then
+  await until(() => said.includes(after), 'it has jobs again');
+  expect(said.match(/stream/g)).toHaveLength(1);
+});

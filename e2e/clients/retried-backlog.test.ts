@@ -9,7 +9,7 @@ import { expect, it, onTestFinished } from 'vitest';
 const JOBS = 200;
 const POLLING = { timeout: 90_000, interval: 1_000 };
 
-it('runs each of 200 retried jobs once', { timeout: 180_000 }, async () => {
+it('runs each of 200 retried jobs once', async () => {
   const server = await startServer(['--ephemeral'], {
     ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
     GREVY_JOBS_DEFAULTBACKOFF_INITIALDELAY: '1h',

@@ -8,7 +8,7 @@ import { deployWork, startWork } from '@grevy/test-support/clients/work-process'
 import { recordsIn } from '@grevy/test-support/server/record-file';
 import { startWithoutHistory } from '@grevy/test-support/server/running-server';
 
-it('writes one activation for each job, and no empty one', { timeout: 120_000 }, async () => {
+it('writes one activation for each job, and no empty one', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-single-'));
   onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
   const recordsFile = join(directory, 'records.jsonl');

@@ -257,7 +257,7 @@ describe.skipIf(REAL === undefined)('zbctl and the real one say the same', () =>
   const calls = Object.entries(CALLS).flatMap(([topic, lines]) =>
     lines.map((line) => [topic, line] as const),
   );
-  it.concurrent.each(calls)('of %s: %s', { timeout: 60_000 }, async (_, line) => {
+  it.concurrent.each(calls)('of %s: %s', async (_, line) => {
     const args = argumentsOf(line);
     const ours = await execute(process.execPath, [ENTRIES.zbctl, ...args]);
     expect(comparable(ours)).toEqual(comparable(await execute(REAL ?? '', args)));

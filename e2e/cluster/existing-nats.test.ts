@@ -17,7 +17,7 @@ const INSTANCE = { bpmnProcessId: 'orders', version: -1, variables: '{}' };
 const POLLING = { timeout: 60_000, interval: 200 };
 const USER = { GREVY_NATS_USER: LOGIN.user, GREVY_NATS_PASSWORD: LOGIN.password };
 
-describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_000 }, () => {
+describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', () => {
   let nats: ForeignNats;
   const cleanUp: (() => unknown)[] = [];
 
@@ -26,7 +26,7 @@ describe.skipIf(NATS_SERVER === undefined)('a NATS that exists', { timeout: 180_
   });
   afterEach(async () => {
     for (const each of cleanUp.splice(0).reverse()) await each();
-  }, 60_000);
+  });
   afterAll(() => nats?.destroy());
 
   async function start(

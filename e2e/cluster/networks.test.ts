@@ -35,7 +35,7 @@ async function expectTwoBrokersToWork(options: Partial<ClusterOptions>): Promise
     .toMatchObject({ bpmnProcessId: 'orders' });
 }
 
-describe.skipIf(NATS_SERVER === undefined)('brokers form a cluster', { timeout: 120_000 }, () => {
+describe.skipIf(NATS_SERVER === undefined)('brokers form a cluster', () => {
   test.skipIf(!hasOpenssl)('with TLS, and with compression in their settings', async () => {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-cluster-tls-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -14,8 +14,8 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
     // The last broker holds no partition.
     const env = { ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: '2' };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
-  }, 120_000);
-  afterAll(() => cluster?.destroy(), 60_000);
+  });
+  afterAll(() => cluster?.destroy());
 
   test('given a fourth broker with the node id of another one, then it ends and names that one', async () => {
     const [port] = await freePorts(1);
@@ -23,7 +23,7 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
     await expect(twin).rejects.toThrow(
       /Another broker has node id 1: 127\.0\.0\.1:\d+\. Give each broker an id/,
     );
-  }, 60_000);
+  });
 
   test.each([
     ['with a partition', 1],
@@ -38,7 +38,6 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
       );
       await cluster.startBroker(nodeId);
     },
-    60_000,
   );
 
   test('given an even number of copies, then each broker says that an odd one is better', () => {
@@ -52,5 +51,5 @@ describe.skipIf(NATS_SERVER === undefined)('in a cluster of three', () => {
       .poll(() => cluster.broker(0).output(), { timeout: 20_000 })
       .toMatch(/The clock of broker 2 is [45]\.\d s ahead/);
     await ahead.stop();
-  }, 60_000);
+  });
 });

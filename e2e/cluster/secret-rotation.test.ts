@@ -18,7 +18,6 @@ const POLLING = { timeout: 90_000, interval: 200 };
 
 test.skipIf(NATS_SERVER === undefined)(
   'given a new secret on all processes, then they switch to it while the log is written, and the old one is refused',
-  { timeout: 240_000 },
   async () => {
     const cluster = await TestCluster.create(3);
     onTestFinished(() => cluster.destroy());

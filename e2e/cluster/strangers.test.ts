@@ -66,7 +66,7 @@ describe.skipIf(NATS_SERVER === undefined)('the port between members', () => {
     stranger.connection.subscribe('news', { callback: () => void heard.push('stranger') });
 
     const refusal = async () => refusalIn(await logOf('stranger')) ?? refusalIn(await logOf('member')) ?? '';
-    await expect.poll(refusal, { timeout: 10_000 }).toMatch(reason);
+    await expect.poll(refusal).toMatch(reason);
     await expect
       .poll(
         () => {
@@ -89,7 +89,7 @@ describe.skipIf(NATS_SERVER === undefined)('the port between members', () => {
       probeRoute(address, passwords, { clusterName: 'test', tls }, SYSTEM_RUNTIME);
 
     await expect
-      .poll(() => probe('wrong', password), { timeout: 10_000 })
+      .poll(() => probe('wrong', password))
       .toEqual({ serverId: connection.info?.server_id, password });
     expect(await probe('wrong')).toBeUndefined();
   });

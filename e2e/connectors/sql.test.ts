@@ -21,7 +21,7 @@ describe.skipIf(!hasPostgres)('SQL', () => {
       'CREATE TABLE orders (id bigint PRIMARY KEY, note text, due date, total numeric, details jsonb)',
     );
     await run('CREATE DOMAIN settings AS jsonb');
-  }, 60_000);
+  });
   afterAll(() => postgres.stop());
 
   const uriOf = (query = '', host = 'db.test', port = postgres.port) =>
@@ -49,7 +49,7 @@ describe.skipIf(!hasPostgres)('SQL', () => {
     return result.resultSet ?? result;
   }
 
-  it('runs the task of a model in grevy start --connectors', { timeout: 60_000 }, async () => {
+  it('runs the task of a model in grevy start --connectors', async () => {
     const server = await startServer(
       ['--ephemeral', '--connectors', '--listed-only', '--allow', '127.0.0.1'],
       {
@@ -318,7 +318,7 @@ describe.skipIf(!hasPostgres)('SQL', () => {
     },
   );
 
-  it('chooses the host by targetServerType', { timeout: 60_000 }, async () => {
+  it('chooses the host by targetServerType', async () => {
     const other = await startPostgres('shop', PASSWORD, 'db.test');
     onTestFinished(() => other.stop());
     const [primary, secondary, [down]] = [postgres.port, other.port, await freePorts(1)];

@@ -31,7 +31,7 @@ const SCAN = randomBytes(1_200_000);
 const ending: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
   for (const end of ending.splice(0).reverse()) await end();
-}, 60_000);
+});
 
 async function temporaryDirectory(): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'grevy-backup-'));
@@ -122,7 +122,7 @@ it('given sessions, then a restart keeps them and their sign-outs, and a backup 
   await forger.logIn('demo', 'demo');
   expect(await forger.me()).toMatchObject({ username: 'demo' });
   expect([await forger.copy(restarted).me(), await leaving.copy(forger.api).me()]).toEqual([401, 401]);
-}, 120_000);
+});
 
 it('given a backup of a server, then a restored one goes on from there, whatever has happened since', async () => {
   const directory = await temporaryDirectory();
@@ -168,7 +168,7 @@ it('given a backup of a server, then a restored one goes on from there, whatever
   const [newest] = (await createInstances(nextCalls)) as readonly string[];
   expect(created).not.toContain(newest);
   nextCalls.close();
-}, 120_000);
+});
 
 it('given a job policy and active jobs, then a restored server keeps the limit and all of its slots', async () => {
   const directory = await temporaryDirectory();
@@ -209,7 +209,7 @@ it('given a job policy and active jobs, then a restored server keeps the limit a
     .toMatchObject([policy]);
   await complete(active);
   for (let left = INSTANCES - 2; left > 0; left -= 2) await complete(await fillSlots());
-}, 120_000);
+});
 
 // That release wrote backup 7 of two partitions, in which twelve instances of `orders` wait for their job.
 it('restores a backup of 194e4764, which has no read model, with its running instances', async () => {
@@ -231,7 +231,7 @@ it('restores a backup of 194e4764, which has no read model, with its running ins
   await expect
     .poll(async () => (await send(server, 'POST', '/process-instances/search', { body })).body)
     .toMatchObject({ page: { totalItems: INSTANCES } });
-}, 120_000);
+});
 
 it('given a backup while deployments, subscriptions and messages pass between partitions, then all arrive after a restore', async () => {
   const directory = await temporaryDirectory();
@@ -286,7 +286,7 @@ it('given a backup while deployments, subscriptions and messages pass between pa
     await expect.poll(partitionOfNewInstance, { timeout: 60_000, interval: 5 }).toBe(2n);
   }
   nextCalls.close();
-}, 180_000);
+});
 
 it.skipIf(NATS_SERVER === undefined)(
   'given a backup of three brokers that a gateway was asked for, then two others go on with it',
@@ -342,5 +342,4 @@ it.skipIf(NATS_SERVER === undefined)(
     expect(await completeJobs(nextCalls, INSTANCES)).toEqual(new Set(created));
     nextCalls.close();
   },
-  240_000,
 );

@@ -50,14 +50,14 @@ const CASES: readonly Case[] = [
   { file: 'session-secret', damage: cutShort },
 ];
 
-describe.skipIf(NATS_SERVER === undefined)('one replica', { timeout: 240_000 }, () => {
+describe.skipIf(NATS_SERVER === undefined)('one replica', () => {
   const work = new AcknowledgedWork();
   let cluster: RunningCluster;
   const pathOf = (file: string, nodeId = 2) => join(cluster.directory, String(nodeId), file);
   beforeAll(async () => {
     const env = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
-  }, 180_000);
+  });
   afterAll(() => cluster.destroy());
 
   function query(sql: string): string {

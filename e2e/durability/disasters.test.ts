@@ -67,13 +67,13 @@ beforeAll(async () => {
   await vi.waitFor(async () => expect(await orders(original, 'ACTIVE')).toEqual([running]), SLOW);
   invoice = await uploaded(original, CONTENT);
   expect(await operate(original, 'backup', 'create', '1')).toMatchObject({ exitCode: 0 });
-}, 120_000);
+});
 afterAll(async () => {
   await original?.stop();
   await rm(directory, { recursive: true, force: true });
 });
 
-describe('damage', { timeout: 120_000 }, () => {
+describe('damage', () => {
   const changed = (text) => text.replaceAll(/orders|invoice|hasDocuments/g, (word) => word.toUpperCase());
 
   test.each(['chunks', 'entries'])('to the %s of a document fails the backup', async (folder) => {
@@ -170,7 +170,7 @@ test('a single broker uses no key or position again, however often it is restore
     exitCode: 0,
   });
   await expect.poll(() => createOrder(server), SLOW).toBeGreaterThan((2n << 51n) + 2n ** 32n);
-}, 240_000);
+});
 
 describe.skipIf(NATS_SERVER === undefined)('a cluster', { timeout: 300_000 }, () => {
   let cluster: RunningCluster;
@@ -178,7 +178,7 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster', { timeout: 300_000 }, ()
   const fileOf = (nodeId, name = '') => join(cluster.directory, String(nodeId), name);
   const succeeds = async (nodeId, args) =>
     expect(await cluster.run(nodeId, args)).toMatchObject({ exitCode: 0, stderr: '' });
-  afterAll(() => cluster?.destroy(), 60_000);
+  afterAll(() => cluster?.destroy());
 
   test('is restored although the command is killed and repeated', async () => {
     cluster = await RunningCluster.prepare({ size: 3, partitionsCount: 1, env });

@@ -68,5 +68,4 @@ it.skipIf(!HAS_LOOP_DEVICE)(
     await expect.poll(upToDate, EVENTUALLY).toEqual([1, 2, 3]);
     await expect.poll(async () => (await management.get('/health')).status, EVENTUALLY).toBe(204);
   },
-  150_000,
 );

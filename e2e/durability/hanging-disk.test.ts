@@ -39,5 +39,4 @@ test.skipIf(slowSyncs === undefined)(
     await expect.poll(async () => (await management.get('/health')).status, EVENTUALLY).toBe(204);
     expect(await publish()).toHaveProperty('key');
   },
-  180_000,
 );

@@ -70,7 +70,7 @@ it('shows refused records in health, also after a restart, until a command has e
   expect(
     lines.filter((line) => (JSON.parse(line) as { valueType: string }).valueType === 'VARIABLE'),
   ).toHaveLength(6);
-}, 120_000);
+});
 
 it('shows refused records without a data directory too, until they are discarded', async () => {
   const server = await start(['--ephemeral', '--no-read-model'], (await pickyReceiver()).env);
@@ -81,7 +81,7 @@ it('shows refused records without a data directory too, until they are discarded
     { exitCode: 0, stdout: expect.stringContaining('Discarded 1 record(s).') },
   ]);
   await expect.poll(server.health).toBe(204);
-}, 60_000);
+});
 
 it('is unhealthy and answers searches with 503 while the read model cannot be written or read', async () => {
   const server = await start(['--data', directory]);
@@ -115,4 +115,4 @@ it('is unhealthy and answers searches with 503 while the read model cannot be wr
   // A request with more values than a statement may have parameters does not make the server unhealthy.
   const keys = Array.from({ length: 40_000 }, (_, index) => String(index + 1));
   expect(await search({ processInstanceKey: { $in: keys } })).toEqual([200, 0, 204]);
-}, 90_000);
+});

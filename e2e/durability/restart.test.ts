@@ -53,68 +53,62 @@ describe.each([
     courses: AROUND,
     partitionCount: 3,
   },
-])(
-  'a killed server that starts again $title',
-  { timeout: 60_000 },
-  ({ withCheckpoint, courses, partitionCount }) => {
-    const directory = mkdtempSync(join(tmpdir(), 'grevy-restart-'));
-    const settings = {
-      dataDirectory: join(directory, 'data'),
-      recordsFile: join(directory, 'records-{partition}.jsonl'),
-      partitionCount,
-    };
-    const recordsFiles = Array.from({ length: partitionCount }, (_, index) =>
-      settings.recordsFile.replace('{partition}', String(index + 1)),
+])('a killed server that starts again $title', ({ withCheckpoint, courses, partitionCount }) => {
+  const directory = mkdtempSync(join(tmpdir(), 'grevy-restart-'));
+  const settings = {
+    dataDirectory: join(directory, 'data'),
+    recordsFile: join(directory, 'records-{partition}.jsonl'),
+    partitionCount,
+  };
+  const recordsFiles = Array.from({ length: partitionCount }, (_, index) =>
+    settings.recordsFile.replace('{partition}', String(index + 1)),
+  );
+  const instances = new Map<string, string>();
+  let server: RunningServer;
+  let scene: Scene;
+
+  const enter = async (moment: Moment) => {
+    const entering = courses.filter(({ entersAt }) => entersAt === moment);
+    await Promise.all(entering.map(async ({ state }) => instances.set(state.name, await state.enter(scene))));
+  };
+  const goOn = async ({ state }: Course) => state.goOn?.(scene, instances.get(state.name) ?? '');
+
+  beforeAll(async () => {
+    server = await startWithoutHistory(settings);
+    scene = new Scene(server.address, recordsFiles);
+    await scene.deploy(
+      WAIT_STATES.map(({ model }, index) => ({ name: `${index}.bpmn`, xml: modelToXml(model) })),
     );
-    const instances = new Map<string, string>();
-    let server: RunningServer;
-    let scene: Scene;
-
-    const enter = async (moment: Moment) => {
-      const entering = courses.filter(({ entersAt }) => entersAt === moment);
-      await Promise.all(
-        entering.map(async ({ state }) => instances.set(state.name, await state.enter(scene))),
+    await enter('beforeCheckpoint');
+    if (withCheckpoint) {
+      const answer = await new ManagementCalls(server.managementAddress).post(
+        '/actuator/partitions/takeSnapshot',
       );
-    };
-    const goOn = async ({ state }: Course) => state.goOn?.(scene, instances.get(state.name) ?? '');
+      expect(answer.status).toBe(200);
+    }
+    await Promise.all(courses.filter(({ goesOnAt }) => goesOnAt === 'afterCheckpoint').map(goOn));
+    await enter('afterCheckpoint');
 
-    beforeAll(async () => {
-      server = await startWithoutHistory(settings);
-      scene = new Scene(server.address, recordsFiles);
-      await scene.deploy(
-        WAIT_STATES.map(({ model }, index) => ({ name: `${index}.bpmn`, xml: modelToXml(model) })),
-      );
-      await enter('beforeCheckpoint');
-      if (withCheckpoint) {
-        const answer = await new ManagementCalls(server.managementAddress).post(
-          '/actuator/partitions/takeSnapshot',
-        );
-        expect(answer.status).toBe(200);
-      }
-      await Promise.all(courses.filter(({ goesOnAt }) => goesOnAt === 'afterCheckpoint').map(goOn));
-      await enter('afterCheckpoint');
+    scene.close();
+    await server.stop('SIGKILL');
+    await new Promise((resolve) => setTimeout(resolve, DOWNTIME_MS));
+    server = await startWithoutHistory(settings);
+    scene = new Scene(server.address, recordsFiles);
+  });
 
-      scene.close();
-      await server.stop('SIGKILL');
-      await new Promise((resolve) => setTimeout(resolve, DOWNTIME_MS));
-      server = await startWithoutHistory(settings);
-      scene = new Scene(server.address, recordsFiles);
-    }, 60_000);
+  afterAll(async () => {
+    scene.close();
+    await server.stop('SIGKILL');
+    rmSync(directory, { recursive: true, force: true });
+  });
 
-    afterAll(async () => {
-      scene.close();
-      await server.stop('SIGKILL');
-      rmSync(directory, { recursive: true, force: true });
-    });
+  it.concurrent.each(courses)('goes on after: $state.name', async (course) => {
+    const instance = instances.get(course.state.name) ?? '';
 
-    it.concurrent.each(courses)('goes on after: $state.name', async (course) => {
-      const instance = instances.get(course.state.name) ?? '';
+    if (course.goesOnAt === 'afterRestart') await goOn(course);
 
-      if (course.goesOnAt === 'afterRestart') await goOn(course);
-
-      await scene.completed(instance);
-      const ends = await scene.events('PROCESS_INSTANCE', 'ELEMENT_COMPLETED', instance);
-      expect(ends.filter(({ key }) => key === instance)).toHaveLength(1);
-    });
-  },
-);
+    await scene.completed(instance);
+    const ends = await scene.events('PROCESS_INSTANCE', 'ELEMENT_COMPLETED', instance);
+    expect(ends.filter(({ key }) => key === instance)).toHaveLength(1);
+  });
+});

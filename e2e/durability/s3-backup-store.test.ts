@@ -67,7 +67,7 @@ describe.skipIf(!hasMinio())('backups to S3', () => {
         await new Promise((resolve) => setTimeout(resolve, 100));
       }
     }
-  }, 60_000);
+  });
 
   afterAll(() => {
     server.kill('SIGKILL');
@@ -84,7 +84,7 @@ describe.skipIf(!hasMinio())('backups to S3', () => {
     await store.remove('1/7/0/log');
     expect(await store.list('')).toEqual(['1/7/0/manifest.json']);
     await expect(all(store.read('1/7/0/log'))).rejects.toThrow(/404.*does not exist/);
-  }, 60_000);
+  });
 
   it("takes, restores and deletes backups with a container's credentials, and cleans up after a crash", async () => {
     const role = {
@@ -150,13 +150,13 @@ describe.skipIf(!hasMinio())('backups to S3', () => {
     expect(await bucket.list('')).toEqual(
       [1, 2, 3].map((partitionId) => expect.stringMatching(new RegExp(`^key-floors/${partitionId}/\\d+$`))),
     );
-  }, 120_000);
+  });
 
   it('keeps the objects of documents, and does not take a missing bucket for a missing document', async () => {
     await expectObjectStorage(new S3Storage(settings, SYSTEM_RUNTIME));
     const missing = new S3Storage({ ...settings, bucketName: 'missing' }, SYSTEM_RUNTIME);
     await expect(missing.read('entries', 'a')).rejects.toMatchObject({ reason: 'unavailable' });
-  }, 60_000);
+  });
 });
 
 async function* pieces(given: readonly Uint8Array[]): AsyncGenerator<Uint8Array> {

@@ -42,32 +42,25 @@ async function expectStoppedWithServer(cluster: RunningCluster, args: readonly s
   });
 }
 
-test.skipIf(NATS_SERVER === undefined)(
-  'SIGTERM to a restore that waits for the other brokers',
-  async () => {
-    const cluster = await prepareCluster();
-    const source = await startServer(
-      ['--data', join(cluster.directory, 'source')],
-      storeIn(cluster.directory),
-    );
-    const backup = await run('grevy', [
-      'backup',
-      'create',
-      '1',
-      '--management-address',
-      source.managementAddress,
-    ]);
-    await source.stop();
-    expect(backup).toMatchObject({ exitCode: 0 });
+test.skipIf(NATS_SERVER === undefined)('SIGTERM to a restore that waits for the other brokers', async () => {
+  const cluster = await prepareCluster();
+  const source = await startServer(['--data', join(cluster.directory, 'source')], storeIn(cluster.directory));
+  const backup = await run('grevy', [
+    'backup',
+    'create',
+    '1',
+    '--management-address',
+    source.managementAddress,
+  ]);
+  await source.stop();
+  expect(backup).toMatchObject({ exitCode: 0 });
 
-    await expectStoppedWithServer(cluster, RESTORE);
+  await expectStoppedWithServer(cluster, RESTORE);
 
-    const repeated = await Promise.all([0, 1, 2].map((nodeId) => cluster.run(nodeId, RESTORE)));
-    for (const result of repeated)
-      expect(result).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('Backup 1 is restored') });
-  },
-  180_000,
-);
+  const repeated = await Promise.all([0, 1, 2].map((nodeId) => cluster.run(nodeId, RESTORE)));
+  for (const result of repeated)
+    expect(result).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('Backup 1 is restored') });
+});
 
 test.skipIf(NATS_SERVER === undefined)(
   'SIGTERM to the acceptance of a loss that waits for the other brokers',
@@ -77,5 +70,4 @@ test.skipIf(NATS_SERVER === undefined)(
 
     await expectStoppedWithServer(cluster, ['log', 'accept-loss']);
   },
-  90_000,
 );

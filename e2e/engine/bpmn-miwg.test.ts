@@ -15,7 +15,7 @@ interface Deployed {
   readonly deployments: readonly { readonly process: { readonly bpmnProcessId: string } }[];
 }
 
-describe.skipIf(isMissing)('models of the BPMN MIWG on a server', { timeout: 60_000 }, () => {
+describe.skipIf(isMissing)('models of the BPMN MIWG on a server', () => {
   let server: RunningServer;
   let calls: GatewayCalls;
   const started: string[] = [];
@@ -23,7 +23,7 @@ describe.skipIf(isMissing)('models of the BPMN MIWG on a server', { timeout: 60_
   beforeAll(async () => {
     server = await startWithoutHistory();
     calls = new GatewayCalls(server.address);
-  }, 60_000);
+  });
 
   afterAll(async () => {
     calls.close();

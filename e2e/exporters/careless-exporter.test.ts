@@ -17,11 +17,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless export
     const env = { ZEEBE_BROKER_EXPORTERS_CARELESS_JARPATH: EXPORTER };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
     calls = new GatewayCalls(cluster.broker(0).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     calls?.close();
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   test('given arguments that it refuses, then a broker does not start, although it would not lead', async () => {
     await cluster.stopBroker(2);
@@ -34,7 +34,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless export
       'Cannot load exporter [careless]: failed validation: it takes no arguments',
     );
     await cluster.startBroker(2);
-  }, 120_000);
+  });
 
   test('given an error that it does not catch, then the exporter stops and the leader goes on, until it has an error of its own', async () => {
     await expect.poll(async () => (await topologyOf(calls)).leaders.size, POLLING).toBe(1);
@@ -50,5 +50,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a careless export
 
     expect(await leader.stop('SIGUSR2')).toBeGreaterThan(0);
     expect(leader.output()).toContain('a mistake of the broker');
-  }, 120_000);
+  });
 });

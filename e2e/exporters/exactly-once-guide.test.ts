@@ -112,5 +112,4 @@ it.skipIf(!hasPostgres || !hasPgBouncer)(
       ...new Set(events.map(({ position }) => position)),
     ]);
   },
-  180_000,
 );

@@ -29,7 +29,7 @@ beforeAll(async () => {
   );
   lines = firstOfEachKind(texts.map(withoutGaps).join(''));
   if (process.env['UPDATE_TRANSCRIPTS'] === '1') writeFileSync(GOLDEN, lines.join('\n') + '\n');
-}, 120_000);
+});
 afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 it('every value type has its JSON', () => {

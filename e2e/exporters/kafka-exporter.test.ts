@@ -65,7 +65,7 @@ describe('Kafka', () => {
       jobs.map(({ position }) => `zeebe-job 1 {"partitionId":4,"position":${position}} JOB`),
     );
     expect(seen).toContain('zeebe 1 {"partitionId":4,"position":6} INCIDENT');
-  }, 120_000);
+  });
 
   test('given a record that is too large for Kafka, then it alone is refused', async (context) => {
     if (typeof server === 'string') return context.skip(server);
@@ -84,7 +84,7 @@ describe('Kafka', () => {
         reason: expect.stringMatching(/topics sizes: .* larger than the max message size/) as string,
       },
     ]);
-  }, 120_000);
+  });
 
   test('given one topic that rejects a request, then the other topic gets each record once', async (context) => {
     if (typeof server === 'string') return context.skip(server);
@@ -117,7 +117,7 @@ describe('Kafka', () => {
       ).toBe(20);
     }
     await admin.disconnect();
-  }, 120_000);
+  });
 
   test('given a server that falls silent, then the export fails, and works again when it is back', async (context) => {
     if (typeof server === 'string') return context.skip(server);
@@ -136,7 +136,7 @@ describe('Kafka', () => {
 
     await expect.poll(() => exported(2)).toBe('exported');
     await exporter.stop();
-  }, 120_000);
+  });
 
   test('given a topic that there cannot be, then the reason names it and what to do', async (context) => {
     if (typeof server === 'string') return context.skip(server);
@@ -146,7 +146,7 @@ describe('Kafka', () => {
       /^Kafka at 127.0.0.1:\d+ did not accept records for the topics my topic: .*\. A topic name may contain only letters/,
     );
     await exporter.stop();
-  }, 120_000);
+  });
 });
 
 test('given no server, then the reason names the address and the argument', async () => {

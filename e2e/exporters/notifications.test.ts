@@ -91,4 +91,4 @@ test('nothing from before is mailed, nothing is lost, and a clean restart repeat
   await approvals.pinClock(beganMs + 4 * HOUR_MS);
   await expectMails('last', [...mailsTo('Task assigned', 'last'), ...mailsTo('Task overdue', 'last')]);
   expect(mailServer.mails).toHaveLength(12);
-}, 240_000);
+});

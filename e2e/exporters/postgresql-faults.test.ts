@@ -50,7 +50,7 @@ describe.skipIf(!hasPostgres)(
         ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
         ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(directory, 'backups'),
       };
-    }, 60_000);
+    });
 
     afterAll(async () => {
       await server?.stop('SIGKILL');

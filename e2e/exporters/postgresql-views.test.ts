@@ -54,7 +54,7 @@ describe.skipIf(!hasPostgres)('the views on the history', () => {
     await client.query("SET timezone = 'Asia/Tokyo'");
     const ended = () => rows('SELECT count(ended_at) FROM grevy.process_instances');
     await vi.waitFor(async () => expect(await ended()).toEqual([[7]]), { timeout: 60_000, interval: 250 });
-  }, 120_000);
+  });
   afterAll(async () => {
     await client?.end();
     await server?.stop();
@@ -282,7 +282,6 @@ describe.skipIf(!hasPostgres)('the views on the history', () => {
 
   it.skipIf(miner === undefined)(
     "let pm4py discover the example's flow, as the exported file does",
-    { timeout: 120_000 },
     async () => {
       const directory = mkdtempSync(join(tmpdir(), 'grevy-mining-'));
       onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -97,11 +97,11 @@ function outage(): () => void {
   return () => database.server.resume();
 }
 
-describe.skipIf(!hasPostgres)('the export to PostgreSQL', { timeout: 120_000 }, () => {
+describe.skipIf(!hasPostgres)('the export to PostgreSQL', () => {
   beforeAll(async () => {
     database = await HistoryDatabase.start();
     directory = await mkdtemp(join(tmpdir(), 'grevy-postgresql-'));
-  }, 60_000);
+  });
 
   afterAll(async () => {
     database?.server.stop();

@@ -35,7 +35,6 @@ it.skipIf(NATS_SERVER === undefined)(
     expect(receiver.events).toBe(2);
     await expect.poll(() => at(former).get('/health')).toMatchObject({ status: 204 });
   },
-  240_000,
 );
 
 it.skipIf(NATS_SERVER === undefined)(
@@ -65,5 +64,4 @@ it.skipIf(NATS_SERVER === undefined)(
     expect(await management().get(REFUSED)).toMatchObject({ status: 200, body: { files: [] } });
     await expect.poll(problems, EVENTUALLY).not.toContain('has rejected');
   },
-  240_000,
 );

@@ -91,7 +91,6 @@ it('exports with an application.yaml, of which variables change details', async 
 
 it.skipIf(NATS_SERVER === undefined)(
   'exports with the variables of the Helm chart, whose brokers and gateways are apart',
-  { timeout: 120_000 },
   async () => {
     const { url, indices, policies } = await startElasticsearch();
     const directory = await mkdtemp(join(tmpdir(), 'grevy-chart-'));

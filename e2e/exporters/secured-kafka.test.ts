@@ -12,7 +12,7 @@ import { KafkaExporter } from '../../packages/exporters/kafka/src/kafka-exporter
 
 const POLLING = { timeout: 90_000, interval: 200 };
 
-describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('a secured Kafka', { timeout: 240_000 }, () => {
+describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('a secured Kafka', () => {
   let directory, server, admin, broker, client, stranger;
   const save = (name: string, ...parts: Buffer[]) => {
     writeFileSync(join(directory, name), Buffer.concat(parts));

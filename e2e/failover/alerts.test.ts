@@ -111,5 +111,4 @@ test.skipIf(NATS_SERVER === undefined || process.env['GREVY_RELEASE_TEST'] !== '
     await api.call('POST', '/process-instances/cancellation', { filter: { state: 'ACTIVE' } });
     await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual([...fired, ...mails('Cleared')]);
   },
-  240_000,
 );

@@ -99,14 +99,14 @@ describe.skipIf(NATS_SERVER === undefined)('a cluster under load', () => {
         'gateway',
       );
     gateways = await Promise.all((await freePorts(2)).map(start));
-  }, 120_000);
+  });
 
   afterAll(async () => {
     await Promise.all(gateways.map((gateway) => gateway.stop()));
     await cluster?.destroy(!isWhole);
     if (MINUTES > 0 && load !== undefined) console.log(report.text(load, checkedExports));
     if (!isWhole) console.log(`What happened, and the logs and data of all brokers: ${cluster?.directory}`);
-  }, 60_000);
+  });
 
   test(
     'given clients that create, publish and complete, when brokers are lost during changes, then all that was confirmed ends once',

@@ -118,13 +118,13 @@ describe.skipIf(NATS_SERVER === undefined || process.env['GREVY_RELEASE_TEST'] !
       );
       // They fill more than one block.
       for (let count = 0; count < 10; count++) await write(SUBJECTS.documents_1, randomBytes(900_000));
-    }, 240_000);
+    });
     beforeEach(async ({ onTestFailed }) => {
       cluster.lines.length = 0;
       onTestFailed(() => console.log(cluster.lines.join('\n')));
       for (const subject of Object.values(SUBJECTS)) await write(subject, randomBytes(1000));
-    }, 240_000);
-    afterAll(() => cluster?.destroy(), 60_000);
+    });
+    afterAll(() => cluster?.destroy());
 
     describe.each(Object.entries(FAULTS))('%s', (_, fault) => {
       test.each(KINDS)('the %s of a stopped broker are rebuilt', async (_kind, pattern, names) => {

@@ -42,11 +42,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
     full = (await leader()) ?? 0;
     calls.close();
     calls = new GatewayCalls(cluster.broker(full).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     calls.close();
     await cluster.destroy();
-  }, 60_000);
+  });
 
   test('then another one leads, its copy is missed, and its gateway still serves', async () => {
     await writeFile(fullFile(), '');
@@ -60,7 +60,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
     await expect
       .poll(() => cluster.missingReplicasOf((full + 1) % 3, 1))
       .toMatchObject([{ server: `broker-${full}`, isAway: true }]);
-  }, 90_000);
+  });
 
   test('when it has room again, then its copy counts: the partitions outlive the loss of another broker', async () => {
     await rm(fullFile());
@@ -71,5 +71,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers, and the disk of the l
     await expect
       .poll(() => calls.call('CreateProcessInstance', INSTANCE), { timeout: 60_000 })
       .toMatchObject({ version: 1 });
-  }, 120_000);
+  });
 });

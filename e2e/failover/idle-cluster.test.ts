@@ -25,11 +25,11 @@ describe.skipIf(NATS_SERVER === undefined)('a new cluster', () => {
       [2, 1, 0].map((nodeId, turn) => delay(turn * 1500).then(() => cluster.startBroker(nodeId))),
     );
     client = new GatewayCalls(cluster.broker(0).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     client.close();
     await cluster.destroy();
-  }, 60_000);
+  });
 
   async function leaders(): Promise<unknown[]> {
     const topology = await topologyOf(client);
@@ -69,15 +69,15 @@ describe.skipIf(NATS_SERVER === undefined)('a new cluster', () => {
     await expect
       .poll(streamLeaders, { ...LONG, interval: 500 })
       .toEqual(['broker-0', 'broker-1', 'broker-2']);
-  }, 180_000);
+  });
 
   test('becomes idle, and is alerted when a process ends', async () => {
     await whenIdle(() => cluster.kill(2, { withServer: false }));
 
     await expect.poll(leaders, LONG).toEqual([0, 1, 0]);
-  }, 180_000);
+  });
 
   test('is alerted when a server ends that no process is connected to', async () => {
     await whenIdle(() => cluster.killServer(2));
-  }, 180_000);
+  });
 });

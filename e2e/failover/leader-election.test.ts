@@ -26,12 +26,12 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
     cluster = await TestCluster.create(3);
     const brokers = await cluster.startAll();
     logs = await Promise.all(brokers.map((broker) => broker.log(1)));
-  }, 120_000);
+  });
 
   afterEach(async () => {
     await Promise.all(logs.map((log) => log.close()));
     await cluster.destroy();
-  }, 120_000);
+  });
 
   test('given leaders that go on writing, when others take over, then each confirmed append is there once', async () => {
     const confirmed: string[] = [];
@@ -67,7 +67,7 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
     const texts = (await readRecords(reader, await reader.find('start'), at.position)).map(textOf);
     expect(texts).toEqual(confirmed);
     expect(fenced.length).toBeGreaterThan(0);
-  }, 120_000);
+  });
 
   test('given a leader that writes, when its stream is led on each machine in turn, then every append is there once', async () => {
     const { writer, at } = await leadAtEnd(logAt(logs, 0));
@@ -92,7 +92,7 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
     await writing;
 
     expect((await readRecords(logAt(logs, 1), at, texts.length)).map(textOf)).toEqual(texts);
-  }, 120_000);
+  });
 
   test('given a leader that writes, when servers are killed one after the other, then it goes on and nothing is lost', async () => {
     const { writer, at } = await leadAtEnd(logAt(logs, 0));
@@ -110,7 +110,7 @@ describe.skipIf(NATS_SERVER === undefined)('a replicated log', () => {
       expect(new Set(await Promise.all(outcomes))).toEqual(new Set(['durable']));
     }
     expect((await readRecords(logAt(logs, 1), at, position - 1)).map(textOf)).toEqual(texts);
-  }, 120_000);
+  });
 });
 
 function logAt(logs: readonly PartitionLog[], turn: number): PartitionLog {

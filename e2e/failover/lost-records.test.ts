@@ -54,8 +54,8 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers whose log has lost its
       env: { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' },
       envOf: (_, directory) => notingExporter(join(directory, 'notes')),
     });
-  }, 120_000);
-  afterAll(() => cluster?.destroy(), 60_000);
+  });
+  afterAll(() => cluster?.destroy());
 
   /** With a snapshot, some instances behind it that stay, and some that are lost. */
   async function loseEndOfLog(): Promise<void> {
@@ -103,7 +103,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers whose log has lost its
     expect(BigInt(added[0])).toBeGreaterThan(BigInt(lost.at(-1)));
     await expect.poll(shownInstances).toEqual([...kept, ...added].sort());
     await expect.poll(async () => (await exportedNotes([notesFile()])).records).toBeGreaterThan(0);
-  }, 180_000);
+  });
 
   test('given a broker that runs, or a partition that is not there, then the command says so', async () => {
     expect((await cluster.run(0, ACCEPT)).stderr).toMatch(/The data directory .* is in use by process/);

@@ -55,7 +55,7 @@ function withAccount(change: object) {
   });
 }
 
-describe.skipIf(NATS_SERVER === undefined)('faults of NATS', { timeout: 90_000 }, () => {
+describe.skipIf(NATS_SERVER === undefined)('faults of NATS', () => {
   test('a connection leaves a frozen server, also when its send buffer is full', async () => {
     const { nats, existingNats } = await foreignNats({ size: 2 });
     const waiting = {

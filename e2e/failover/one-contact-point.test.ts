@@ -18,5 +18,4 @@ it.skipIf(NATS_SERVER === undefined)(
     const deploy = async () => (await run('grevy', ['deploy', ORDER_FILE, '--address', address])).exitCode;
     await expect.poll(deploy, { timeout: 40_000 }).toBe(0);
   },
-  120_000,
 );

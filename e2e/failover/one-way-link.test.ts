@@ -18,11 +18,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions', 
   beforeAll(async () => {
     cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, isRelayed: true });
     calls = new GatewayCalls(cluster.broker(2).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     calls?.close();
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   test('given messages and a deployment while the link is cut, then they come to the other partition', async () => {
     // A leader may be lost while it has the request, and the same deployment again does no harm.
@@ -58,5 +58,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions', 
       return new Set((await Promise.all(keys)).map((key) => BigInt(key) >> 51n)).size;
     };
     await expect.poll(partitions, { timeout: 40_000, interval: 500 }).toBe(PARTITIONS);
-  }, 240_000);
+  });
 });

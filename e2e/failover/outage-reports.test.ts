@@ -21,7 +21,7 @@ const HAS_TOOLS =
   NATS_SERVER !== undefined && CHROMIUM !== undefined && spawnSync(PROMTOOL, ['--version']).status === 0;
 const USED_METRICS = new Set(ALERTS.flatMap(({ expr }) => expr.match(/\w+/g)));
 
-describe.skipIf(!HAS_TOOLS)('the reports of health', { timeout: 240_000 }, () => {
+describe.skipIf(!HAS_TOOLS)('the reports of health', () => {
   let cluster: RunningCluster;
 
   beforeAll(async () => {
@@ -29,8 +29,8 @@ describe.skipIf(!HAS_TOOLS)('the reports of health', { timeout: 240_000 }, () =>
     const env = { ZEEBE_BROKER_NETWORK_HOST: undefined };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 2, env });
     writeFileSync(join(cluster.directory, 'order.bpmn'), chargeProcess('order'));
-  }, 120_000);
-  afterAll(() => cluster?.destroy(), 60_000);
+  });
+  afterAll(() => cluster?.destroy());
 
   async function grevy({ address, restAddress, managementAddress }: RunningServer, ...args: string[]) {
     const addresses =

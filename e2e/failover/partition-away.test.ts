@@ -17,11 +17,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a partition each'
     const env = { ZEEBE_BROKER_CLUSTER_REPLICATIONFACTOR: '1' };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: PARTITIONS, env });
     calls = new GatewayCalls(cluster.broker(0).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     calls?.close();
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   /** Partitions on which so many new instances are. */
   async function create(bpmnProcessId: string, count: number): Promise<ReadonlySet<number>> {
@@ -74,5 +74,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a partition each'
       return (await Promise.all(turns)).map(({ decisionOutput }) => decisionOutput);
     };
     await expect.poll(() => evaluated().catch(String), { timeout: 40_000 }).toEqual(['15', '15', '15']);
-  }, 180_000);
+  });
 });

@@ -51,7 +51,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers under load', { timeout
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 2, isRelayed: true, slowSyncs });
     clients = ALL.map((nodeId) => new GatewayCalls(cluster.broker(nodeId).address));
     load = setInterval(() => void publish(sent % 3).catch(() => undefined), 200);
-  }, 120_000);
+  });
   beforeEach(async () => {
     await untilServing(ALL);
     await expect.poll(async () => ([leader] = await leadersSeenBy(0)), EVENTUALLY).not.toContain(undefined);
@@ -65,7 +65,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers under load', { timeout
     clearInterval(load);
     for (const client of clients) client.close();
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   test.each(IS_LONG_RUN ? (['cutLink', 'cut'] as const) : (['cutLink'] as const))(
     'given one broken link (%s), then the third broker leads, and all gateways serve',

@@ -25,11 +25,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions on
       }),
     });
     calls = new GatewayCalls(cluster.broker(0).address);
-  }, 120_000);
+  });
   afterAll(async () => {
     calls.close();
     await cluster.destroy();
-  }, 60_000);
+  });
 
   /** Partition 1 writes it first, and then the other one. */
   const deploy = (id: string) => {
@@ -69,7 +69,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions on
     await expect.poll(() => cluster.broker(former).output()).toContain('Partition 1: follower');
     await expect.poll(() => partitionsAt(former)).toMatchObject({ 1: { role: 'FOLLOWER' } });
     await expect.poll(() => management.metric('grevy_partition_thread_hung', ofPartition)).toBe(0);
-  }, 90_000);
+  });
 
   test('given a thread that ends, then another broker leads, and the other thread goes on', async () => {
     const former = await stopLeader('end');
@@ -79,5 +79,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with two partitions on
       2: { role: expect.stringMatching(/LEADER|FOLLOWER/) },
     });
     expect(await cluster.stopBroker(former)).toBe(0);
-  }, 90_000);
+  });
 });

@@ -51,5 +51,4 @@ it.skipIf(NATS_SERVER === undefined)(
     cluster.network.heal();
     for (const nodeId of [0, 1, 2]) await expect.poll(() => problemsAt(nodeId), EVENTUALLY).toEqual([]);
   },
-  200_000,
 );

@@ -17,11 +17,11 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a log that was sh
   beforeEach(async () => {
     const env = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env });
-  }, 120_000);
+  });
   afterEach(async () => {
     for (const client of clients.splice(0)) client.close();
     await cluster.destroy();
-  }, 60_000);
+  });
 
   function clientOf(nodeId: number): GatewayCalls {
     const client = new GatewayCalls(cluster.broker(nodeId).address);
@@ -100,7 +100,7 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with a log that was sh
       );
     };
     await expect.poll(ended).toEqual(expect.arrayContaining([...endedBefore, ...waiting]));
-  }, 240_000);
+  });
 });
 
 function isNobodyOr(lost: number): (leader: unknown) => boolean {

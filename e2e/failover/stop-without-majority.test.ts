@@ -15,7 +15,7 @@ describe.skipIf(NATS_SERVER === undefined)('a broker without a majority', () => 
   const cleanUp: (() => Promise<unknown>)[] = [];
   afterEach(async () => {
     for (const each of cleanUp.splice(0)) await each();
-  }, 60_000);
+  });
 
   test('given one of three that has never seen the others, when it is stopped, then it ends in good order', async () => {
     const directory = await mkdtemp(join(tmpdir(), 'grevy-alone-'));
@@ -44,7 +44,7 @@ describe.skipIf(NATS_SERVER === undefined)('a broker without a majority', () => 
 
     expect(await ended).toBe(0);
     expect(output).toContain('Stopped');
-  }, 120_000);
+  });
 
   test('given one whose others are lost, when it is stopped, then it ends in good order', async () => {
     const cluster = await RunningCluster.start({ size: 3, partitionsCount: 3 });
@@ -53,5 +53,5 @@ describe.skipIf(NATS_SERVER === undefined)('a broker without a majority', () => 
     await cluster.kill(1, { withServer: true });
 
     expect(await cluster.stopBroker(2)).toBe(0);
-  }, 120_000);
+  });
 });

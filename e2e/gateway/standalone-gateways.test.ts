@@ -45,7 +45,6 @@ test.skipIf(NATS_SERVER === undefined)(
     await gateway.stop();
     await cluster.destroy();
   },
-  60_000,
 );
 
 test.skipIf(NATS_SERVER === undefined)(
@@ -77,7 +76,6 @@ test.skipIf(NATS_SERVER === undefined)(
     await browser.copy(gateway).fetch('/operate/sign-out', { method: 'POST' });
     expect(await everywhere()).toEqual([401, 401, 401, 401]);
   },
-  120_000,
 );
 
 describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three brokers', () => {
@@ -108,13 +106,13 @@ describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three broke
       }),
     ]);
     clients = gateways.map(({ address }) => new GatewayCalls(address));
-  }, 120_000);
+  });
 
   afterAll(async () => {
     for (const client of clients ?? []) client.close();
     await Promise.all((gateways ?? []).map((gateway) => gateway.stop()));
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   test('a gateway serves the metrics of its process', async () => {
     const management = new ManagementCalls(gateways[0].managementAddress);
@@ -148,7 +146,7 @@ describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three broke
       (answer) => answer['jobs'] as { readonly processInstanceKey: string }[],
     );
     expect(jobs.map(({ processInstanceKey }) => processInstanceKey)).toEqual([created['processInstanceKey']]);
-  }, 120_000);
+  });
 
   test('given a job stream, when all brokers are lost and come back, then the gateway shows it, and jobs are pushed again', async () => {
     const [first, second] = clients;
@@ -171,5 +169,5 @@ describe.skipIf(NATS_SERVER === undefined)('two gateways in front of three broke
       return new Set(pushed.map(({ key }) => BigInt(String(key)) >> 51n));
     };
     await expect.poll(pushingPartitions, { timeout: 60_000, interval: 250 }).toEqual(new Set([1n, 2n]));
-  }, 240_000);
+  });
 });

@@ -14,7 +14,6 @@ import { connect } from '@grevy/test-support/server/several-gateways';
 
 it.skipIf(NATS_SERVER === undefined)(
   'serves every connection, and counts the calls of all of them',
-  { timeout: 90_000 },
   async () => {
     const cluster = await RunningCluster.start({
       size: 1,

@@ -24,7 +24,7 @@ const smallDisk = (root: string) =>
   syncBuiltinESMExports();
 `)}`;
 
-test('a disk that history has filled', { timeout: 180_000 }, async () => {
+test('a disk that history has filled', async () => {
   const root = directoryWith({ capacity: String(2 * THRESHOLD) });
   const env = {
     ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',

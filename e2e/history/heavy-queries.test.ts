@@ -31,12 +31,11 @@ it.skipIf(!canInstallNode).each(NODE_VERSIONS)(
 
     expect(await server.stop()).toBe(0);
   },
-  180_000,
 );
 
-describe('with a heap of 256 MB', { timeout: 180_000 }, () => {
+describe('with a heap of 256 MB', () => {
   let server: RunningServer;
-  beforeAll(async () => void (server = await start()), 180_000);
+  beforeAll(async () => void (server = await start()));
   afterAll(() => server.stop('SIGKILL'));
   const post = (path: string, body: unknown) => send(server, 'POST', path, { body });
 

@@ -52,7 +52,7 @@ beforeAll(async () => {
   const completed = async () =>
     (await send(server, 'POST', '/process-instances/search', { body })).body.page.totalItems;
   await vi.waitFor(async () => expect(await completed()).toBe(INSTANCES + loops.length), { timeout: 90_000 });
-}, 180_000);
+});
 afterAll(() => server.stop());
 
 it.each([
@@ -92,4 +92,4 @@ it('makes no more of 5 GB than the client reads, and breaks off when the server 
   expect(await server.stop()).toBe(0);
   reader.releaseLock();
   await expect(body.pipeTo(new WritableStream())).rejects.toThrow('terminated');
-}, 90_000);
+});

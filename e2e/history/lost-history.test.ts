@@ -70,7 +70,7 @@ async function restart(meanwhile: () => Promise<unknown> = async () => undefined
 const loseReadModel = () => rm(join(data, 'read-model'), { recursive: true });
 
 // Each test goes on with what the one before has left.
-describe('a single broker with two partitions', { timeout: 180_000 }, () => {
+describe('a single broker with two partitions', () => {
   let deleted: string;
   let endedAfterBackup: string;
 
@@ -86,7 +86,7 @@ describe('a single broker with two partitions', { timeout: 180_000 }, () => {
     };
     server = await startServer(['--data', data], env);
     await deployed(server, chargeProcess('orders'));
-  }, 120_000);
+  });
   afterAll(async () => {
     await server.stop();
     await rm(directory, { recursive: true, force: true });

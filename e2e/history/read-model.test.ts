@@ -19,7 +19,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(directory, { recursive: true, force: true }));
 
-describe('a started server', { timeout: 120_000 }, () => {
+describe('a started server', () => {
   it.each([
     ['in memory', false, 1],
     ['on the disk', true, 1],

@@ -89,7 +89,7 @@ const membership = (containerType: string, containerId: string, memberId: string
   memberId,
 });
 
-describe('a bundle of another program', { timeout: 60_000 }, () => {
+describe('a bundle of another program', () => {
   test('is applied only when all that is derived is accepted, and all that is rejected is skipped', async () => {
     const derived = {
       kind: 'derived-timer',

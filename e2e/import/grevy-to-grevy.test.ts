@@ -121,14 +121,14 @@ beforeAll(async () => {
   activatedJob = await activate(source, 'send-mail');
   await call(target, 'POST', '/users', { username: 'olga', password: 'secret' });
   await call(target, 'POST', '/grevy/ready-roles', { ownerType: 'USER', ownerId: 'olga', role: 'operator' });
-}, 120_000);
+});
 
 afterAll(async () => {
   await Promise.all(running.map((server) => server.stop('SIGKILL')));
   rmSync(directory, { recursive: true });
 });
 
-describe('a move from Grevy to Grevy', { timeout: 120_000 }, () => {
+describe('a move from Grevy to Grevy', () => {
   test('the export holds the source, and check finds every instance exact without a server', async () => {
     expect(await succeeded(source, 'export', '--out', bundle)).toContain('The server stays on hold');
     shownBySource = await shownBy(source);
@@ -314,7 +314,7 @@ describe('a move from Grevy to Grevy', { timeout: 120_000 }, () => {
   });
 });
 
-test('instances move with a tenant whose id only a custom pattern allows', { timeout: 120_000 }, async () => {
+test('instances move with a tenant whose id only a custom pattern allows', async () => {
   const tenantId = 'müller:eu/west';
   const env = {
     CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',

@@ -38,7 +38,7 @@ async function jobOf(server, state: string): Promise<string> {
   return (await jobs())[0].jobKey;
 }
 
-describe.skipIf(!HAS_RECORDED_ZEEBE)('the guide to moving from Camunda', { timeout: 60_000 }, () => {
+describe.skipIf(!HAS_RECORDED_ZEEBE)('the guide to moving from Camunda', () => {
   test('rehearses with brokers that are not paused, and leaves the spare server on hold', async () => {
     const { server, step } = await emptyServer('SPARE');
     const accepted = ['--accept', 'unchecked-position'];

@@ -53,7 +53,7 @@ beforeAll(async () => {
   } finally {
     await source.stop('SIGKILL');
   }
-}, 120_000);
+});
 
 afterAll(() => rmSync(directory, { recursive: true }));
 
@@ -112,7 +112,7 @@ async function expectWholeImport(server: Server): Promise<void> {
     .toHaveLength(4);
 }
 
-describe('an interrupted import', { timeout: 240_000 }, () => {
+describe('an interrupted import', () => {
   test('goes on after kill -9 of the command and of the server, and cannot be released before', async () => {
     const start = () => startServer(['--data', join(directory, 'target')], PARTITIONS);
     let server = await start();

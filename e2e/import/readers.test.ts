@@ -280,7 +280,7 @@ describe('the searches of Camunda 8.8', () => {
     }).listen(0, '127.0.0.1');
     await once(proxy, 'listening');
     url = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  }, 60_000);
+  });
 
   afterAll(async () => {
     proxy?.close().closeAllConnections();

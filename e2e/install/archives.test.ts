@@ -11,7 +11,7 @@ import { sbomErrors } from '../../scripts/build/sbom.mjs';
 
 const run = promisify(execFile);
 
-describe.each(PACKAGES)('the archive of %s', { timeout: 120_000 }, (name) => {
+describe.each(PACKAGES)('the archive of %s', (name) => {
   let archive = '';
   let bytes: Uint8Array<ArrayBuffer>;
   beforeAll(async () => {

@@ -78,7 +78,7 @@ it('has a history in which every end was reached', async () => {
   expect(await count('incidents', { state: 'RESOLVED' })).toBeGreaterThan(0);
 });
 
-describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the things to try', () => {
   let browser: MonitorBrowser;
   beforeAll(async () => {
     browser = await MonitorBrowser.start(new URL(origin).host);
@@ -133,7 +133,7 @@ describe.skipIf(CHROMIUM === undefined)('the things to try', { timeout: 120_000 
   });
 });
 
-it('places new orders in the present, which its workers complete', { timeout: 90_000 }, async () => {
+it('places new orders in the present, which its workers complete', async () => {
   const startDate = { $gt: new Date(Date.now() - 10 * 60_000).toISOString() };
 
   await expect

@@ -11,7 +11,7 @@ import { scriptWith } from '@grevy/test-support/repository/pages';
 import { expectFirstInstance } from './first-instance.js';
 import { compile, FROM_GREVY, typedProgram, useTogether, WORKING_TOGETHER } from './library-checks.js';
 
-describe('grevy installed from a git URL', { timeout: 120_000 }, () => {
+describe('grevy installed from a git URL', () => {
   let application: Application;
   beforeAll(async () => {
     const { stdout: commit } = await promisify(execFile)('git', ['rev-parse', 'HEAD'], { cwd: ROOT });

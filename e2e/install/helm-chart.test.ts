@@ -278,7 +278,7 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
 
 const hasTools = helm('version').status === 0 && spawnSync('kubectl', ['--help']).status === 0;
 
-describe.skipIf(!hasTools)('the commands of the guides', { timeout: 60_000 }, () => {
+describe.skipIf(!hasTools)('the commands of the guides', () => {
   /** Runs a block so that kubectl and Helm print their objects instead of creating them. */
   async function objectsOf(page: string) {
     const api = await startListingApi([]);

@@ -162,7 +162,7 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
     await kubernetes.stop();
     if (hasFailed) console.error(`The logs are in ${kubernetes.directory}.`);
     else rmSync(kubernetes.directory, { recursive: true });
-  }, 60_000);
+  });
 
   describe('a release of the previous chart', () => {
     afterAll(async () => {

@@ -42,7 +42,7 @@ it.each([
   expect(await compile(application, `export * from '@grevy/${name}';`, 'node16')).toBe('');
 });
 
-describe('all packages in one application', { timeout: 120_000 }, () => {
+describe('all packages in one application', () => {
   let application: Application;
   beforeAll(async () => {
     application = await applicationWith(await packed(...PACKAGES));

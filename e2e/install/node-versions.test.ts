@@ -30,7 +30,7 @@ it('begins with the lowest version that package.json allows', async () => {
   expect(`${engines.node}.0`).toBe(`>=${NODE_VERSIONS[0]}`);
 });
 
-describe.skipIf(!canInstallNode)('the server', { timeout: 180_000 }, () => {
+describe.skipIf(!canInstallNode)('the server', () => {
   it.each(NODE_VERSIONS)('finds an instance by its variable on Node %s', async (version) => {
     const node = await nodeProgram(version);
     const data = await mkdtemp(join(tmpdir(), 'grevy-node-'));

@@ -113,7 +113,7 @@ function statusUnderName({ restAddress }: RunningServer, host: string): Promise<
   });
 }
 
-describe('a published set-up', { timeout: 180_000 }, () => {
+describe('a published set-up', () => {
   it('compose 8.9, small: is open to other containers, and restores its backup with ZEEBE_RESTORE', async () => {
     const [container] = composeSmall(await localNetwork(1), 'rdbms');
     const image = new LocalImage(container);

@@ -72,7 +72,7 @@ async function startTraefik(objects): Promise<number> {
   return port;
 }
 
-describe.skipIf(!hasTools)('the Helm chart behind Traefik', { timeout: 180_000 }, () => {
+describe.skipIf(!hasTools)('the Helm chart behind Traefik', () => {
   it.each([
     ['# Values for Traefik', false],
     ['# Values for production', true],

@@ -30,7 +30,7 @@ const server = createServer((request, response) => {
   );
 });
 
-describe.skipIf(CHROMIUM === undefined)('the built site', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the built site', () => {
   let browser: MonitorBrowser;
   beforeAll(async () => {
     await applicationIn(ROOT).run(undefined, 'npm', 'run', 'site', '--', '--base', BASE);

@@ -48,7 +48,7 @@ describe.skipIf(promtool('--version').status !== 0)('promtool', () => {
     expectSuccess('check', 'rules', ALERTS_FILE, panels, ofGuide);
   });
 
-  test('finds that each alert fires when it should, and not before', { timeout: 120_000 }, () => {
+  test('finds that each alert fires when it should, and not before', () => {
     expectSuccess('test', 'rules', CASES);
   });
 });

@@ -10,7 +10,7 @@ import { expect, it, onTestFinished } from 'vitest';
 
 const EVENTUALLY = { timeout: 20_000 };
 
-it('ends although a thread hangs in a system call', { timeout: 90_000 }, async () => {
+it('ends although a thread hangs in a system call', async () => {
   const directory = directoryWith({
     // Opening a pipe waits for its other end, and nothing can interrupt the thread meanwhile.
     'hanging.mjs': `import { openSync, writeFileSync } from 'node:fs';

@@ -19,8 +19,8 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with one partition', (
     const env = { MANAGEMENT_ENDPOINTS_ENABLEDBYDEFAULT: 'true' };
     const envOf = (nodeId: number) => (nodeId === 0 ? NO_DISK_IS_ENOUGH : {});
     cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, env, envOf });
-  }, 120_000);
-  afterAll(() => cluster?.destroy(), 60_000);
+  });
+  afterAll(() => cluster?.destroy());
 
   async function ask<T>(nodeId: number, request: (calls: GatewayCalls) => Promise<T>): Promise<T> {
     const calls = new GatewayCalls(cluster.broker(nodeId).address);
@@ -57,13 +57,13 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with one partition', (
     const created = await ask(2, (calls) => calls.call('CreateProcessInstance', INSTANCE));
     expect(created).toMatchObject({ bpmnProcessId: 'orders' });
     await cluster.startBroker(0);
-  }, 90_000);
+  });
 
   test('given another leader than the preferred one, when the cluster is rebalanced, then that one leads', async () => {
     await expect.poll(() => leader(0), { timeout: 20_000 }).toBeGreaterThan(0);
     expect(await manage(2).post('/actuator/rebalance')).toMatchObject({ status: 200 });
     await expect.poll(() => leader(2), { timeout: 20_000 }).toBe(0);
-  }, 60_000);
+  });
 
   test('given a pause at all brokers, when each of them is restarted, then whoever leads is paused until it ends', async () => {
     const all = [...cluster.ports.keys()];
@@ -82,5 +82,5 @@ describe.skipIf(NATS_SERVER === undefined)('three brokers with one partition', (
     expect(await phaseAt(last)).toBe('PAUSED');
     for (const nodeId of [1, 2]) await manage(nodeId).post('/actuator/partitions/resumeProcessing');
     expect(await phaseAt(last)).toBe('PROCESSING');
-  }, 120_000);
+  });
 });

@@ -56,12 +56,12 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     calls = new GatewayCalls(gateway.address);
     const resources = [{ name: 'orders.bpmn', content: Buffer.from(chargeProcess('orders')) }];
     await calls.call('DeployResource', { resources });
-  }, 120_000);
+  });
   afterAll(async () => {
     calls?.close();
     await gateway?.stop();
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   const manage = ({ managementAddress }: RunningServer) => new ManagementCalls(managementAddress);
   const create = async () =>
@@ -99,7 +99,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       });
       expect((await send(asked, 'GET', '/grevy/backups')).body).toMatchObject({ hasStore: true });
     }
-  }, 120_000);
+  });
 
   test('given a scheduled backup and an instance, then the brokers have all that alerts and dashboard query', async () => {
     const leading = manage(cluster.broker(await leader()));
@@ -114,7 +114,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     expect(await leading.metric('grevy_nats_storage_bytes')).toBeGreaterThan(0);
     await expect.poll(() => leading.metric('grevy_nats_peers'), POLLING).toBe(3);
     await expect.poll(() => manage(gateway).metric('grevy_nats_healthy'), POLLING).toBe(1);
-  }, 90_000);
+  });
 
   test('given a nats-server that is killed, then its broker logs it and counts the restart', async () => {
     const follower = ((await leader()) + 1) % 3;
@@ -126,7 +126,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     await expect.poll(() => metric('grevy_nats_restarts_total'), POLLING).toBe(1);
     await expect.poll(() => metric('grevy_nats_healthy'), POLLING).toBe(1);
     expect(cluster.broker(follower).output()).toContain('nats-server has exited with SIGKILL');
-  }, 90_000);
+  });
 
   test('given a ban at the gateway and one at a follower, then the leader has both', async () => {
     const leading = await leader();
@@ -142,7 +142,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     expect(await manage(gateway).post(`/actuator/banning/${ofSecondPartition}`)).toMatchObject({
       status: 400,
     });
-  }, 60_000);
+  });
 
   test('given one leader, then metrics and endpoints show the others as followers', async () => {
     const leading = await leader();
@@ -153,7 +153,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
         streamProcessorPhase: nodeId === leading ? 'PROCESSING' : 'REPLAY',
       });
     }
-  }, 60_000);
+  });
 
   test('given a worker that streams, then the gateway shows its stream and the brokers that have it', async () => {
     const worker = new GatewayCalls(gateway.address);
@@ -164,7 +164,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       .poll(async () => (await manage(gateway).get('/actuator/jobstreams')).body, POLLING)
       .toMatchObject({ remote: [], client: [{ jobType: 'mail', connectedTo: [0, 1, 2] }] });
     worker.close();
-  }, 60_000);
+  });
 
   test('given an exporter that lags by as much as it may, then commands are refused until it has caught up', async () => {
     const down = join(cluster.directory, 'target-is-down');
@@ -181,7 +181,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     await rm(down);
 
     await expect.poll(outcome, POLLING).toBe('created');
-  }, 120_000);
+  });
 
   test('given a pause at the gateway, then the next leader and a restarted one are paused, until it is resumed', async () => {
     expect(await manage(gateway).post('/actuator/exporting/pause')).toMatchObject({ status: 204 });
@@ -209,7 +209,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       expect(await shownAt(nodeId)).toMatchObject({ exporterPhase: 'EXPORTING' });
     }
     await expect.poll(async () => (await shownAt(next))?.exportedPosition, POLLING).toBeGreaterThan(paused);
-  }, 180_000);
+  });
 
   test('given a new leader, then the stream of its log comes to be led on its machine', async () => {
     const first = await leader();
@@ -223,7 +223,7 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
     const stateOfFirst = async () => (await send(gateway, 'GET', '/grevy/cluster')).body.brokers[first].state;
     await expect.poll(stateOfFirst, POLLING).toBe('DOWN');
     await cluster.startBroker(first);
-  }, 180_000);
+  });
 
   test('given a leader whose log has no majority, then it says so and is unhealthy, until the others are back', async () => {
     const leading = await leader();
@@ -241,5 +241,5 @@ describe.skipIf(NATS_SERVER === undefined)('a gateway in front of three brokers 
       .toMatchObject({ brokers: [{ nodeId: leading, partitions: [{ health: UNHEALTHY }] }] });
     await Promise.all(others.map((nodeId) => cluster.startBroker(nodeId)));
     await expect.poll(health, POLLING).toBe(204);
-  }, 180_000);
+  });
 });

@@ -19,7 +19,7 @@ const taskProcess = (id, name, assignment) =>
     </process>
   </definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
   let server;
   let browser;
   let admin;
@@ -80,7 +80,7 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', { timeout:
     await addGroup('people');
     await addUser('nora');
     await grant('operator', 'nora', {}, 'USER');
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

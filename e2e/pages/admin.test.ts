@@ -21,7 +21,7 @@ const NAME =
   '<img src=x onerror=alert(1)> 山田太郎 محمد Wolfeschlegelsteinhausenbergerdorffvoralternwarengewissenhaft';
 const NO_DIAGRAM = 'you lack the permission READ_PROCESS_DEFINITION';
 
-describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
   let server;
   let browser;
   const instanceKeys = {};
@@ -72,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', { timeout: 120_00
         await manage('POST', '/process-instances', { processDefinitionId: id, variables: { days: 3 } })
       ).processInstanceKey;
     }
-  }, 60_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

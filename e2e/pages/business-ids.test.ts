@@ -4,7 +4,7 @@ import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { Shop } from '@grevy/test-support/browser/shop';
 import { startServer } from '@grevy/test-support/server/running-server';
 
-describe.skipIf(CHROMIUM === undefined)('the page of an instance', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the page of an instance', () => {
   it('assigns a business ID, and then shows it', async () => {
     const server = await startServer(['--ephemeral']);
     onTestFinished(() => server.stop());

@@ -25,7 +25,7 @@ const EXACT = '9007199254740993';
 const LONG = `${'long '.repeat(3_000)}end`;
 const READ = ['READ_PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'];
 
-describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('cases in the monitor', () => {
   let server;
   let browser;
   let key;
@@ -99,7 +99,7 @@ describe.skipIf(CHROMIUM === undefined)('cases in the monitor', { timeout: 120_0
     });
     for (const variables of [{ taskContextDisplayName: JOERG }, { claimId: 'C-7', lastName: 'Souza' }])
       await post('/process-instances', { processDefinitionId: 'claim', variables });
-  }, 60_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

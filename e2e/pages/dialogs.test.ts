@@ -18,7 +18,7 @@ let browser: MonitorBrowser;
 /** Pages by what they show. */
 let paths: Readonly<Record<'home' | 'incident' | 'job' | 'message' | 'signal' | 'process', string>>;
 
-describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the dialogs of the monitor', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral']);
     const shop = new Shop(server);

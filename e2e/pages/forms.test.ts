@@ -24,14 +24,14 @@ async function openForm(id, task, variables = {}) {
   return key;
 }
 
-describe.skipIf(CHROMIUM === undefined)('forms', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('forms', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-forms-'));
     server = await startServer(['--data', directory]);
     browser = await MonitorBrowser.start(server.restAddress);
     office = new Office(server, browser);
     page = await office.pageOf('mara');
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

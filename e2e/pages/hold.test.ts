@@ -8,7 +8,7 @@ import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
 import { startServer, type RunningServer } from '@grevy/test-support/server/running-server';
 
-describe.skipIf(CHROMIUM === undefined)('a server that is on hold', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('a server that is on hold', () => {
   let server: RunningServer;
   let browser: MonitorBrowser;
   let orderKey: string;
@@ -25,7 +25,7 @@ describe.skipIf(CHROMIUM === undefined)('a server that is on hold', { timeout: 1
     server = await startServer(['--ephemeral']);
     await applyState(server, state);
     browser = await MonitorBrowser.start(server.restAddress);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser.close();
     await server.stop();

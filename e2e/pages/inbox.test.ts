@@ -47,7 +47,7 @@ const link = (page, name) => page.getByRole('link', { name });
 const cases = (page) =>
   expect.poll(() => page.locator('[data-row] > b').allTextContents(), { timeout: 25_000 });
 
-describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('an inbox', () => {
   beforeAll(async () => {
     server = await startServer(
       ['--ephemeral'],
@@ -91,7 +91,7 @@ describe.skipIf(CHROMIUM === undefined)('an inbox', { timeout: 240_000 }, () => 
     await start('Taxi', { assignee: 'jm', due: inDays(-1) });
     await start('Contract', { group: 'legal' });
     carla = await signIn(await browser.openAddress('/tasklist'), 'carla');
-  }, 180_000);
+  });
   // The browser logs the request for the sign-in, and a task that has gone to another group.
   afterEach(() =>
     expect(browser.takeProblems().filter((each) => !/status of 40[13]/.test(each))).toEqual([]),

@@ -13,7 +13,7 @@ const MODEL = modelToXml(`process pay
 let server: RunningServer;
 let browser: MonitorBrowser;
 
-describe.skipIf(CHROMIUM === undefined)('a leased job in the monitor', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('a leased job in the monitor', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral']);
     browser = await MonitorBrowser.start(server.restAddress);

@@ -50,7 +50,7 @@ async function expectUsable(page: Page): Promise<void> {
   await page.setViewportSize(WIDE);
 }
 
-describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('an operator who migrates', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3' });
     await deployed(server, release('=isAproved = true'));
@@ -58,7 +58,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator who migrates', { timeout: 1
       await post('/process-instances', { processDefinitionId: 'release', variables: { isApproved: true } });
     await deployed(server, release('=isApproved = true'));
     browser = await MonitorBrowser.start(server.restAddress);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser.close();
     await server.stop();

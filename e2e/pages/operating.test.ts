@@ -82,7 +82,7 @@ async function expectUsable(): Promise<void> {
   await page.setViewportSize(WIDE);
 }
 
-describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-operating-'));
     server = await startServer(['--data', join(directory, 'data')], {
@@ -95,7 +95,7 @@ describe.skipIf(CHROMIUM === undefined)('an operator of the monitor', { timeout:
     data = await fillWithUntidyData(`http://${server.restAddress}`, { miwg: false });
     browser = await MonitorBrowser.start(server.restAddress);
     page = await browser.open('/decisions');
-  }, 120_000);
+  });
   afterEach(() => expect(browser.takeProblems()).toEqual([]));
   afterAll(async () => {
     await browser?.close();

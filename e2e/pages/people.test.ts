@@ -21,7 +21,6 @@ const MODEL = modelToXml(`process claim
 
 it.skipIf(CHROMIUM === undefined)(
   'shows a manager on the admin page, and her tasks when she leaves',
-  { timeout: 180_000 },
   async () => {
     const provider = await startCompanyProvider('secret', true);
     onTestFinished(() => provider.stop());

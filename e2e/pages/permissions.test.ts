@@ -67,7 +67,7 @@ const areWhole = (page: Page) =>
     }),
   );
 
-describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral'], company.environment(ROOT_USER));
     await deployed(server, wideProcess('claim', 'Claim', 20), 'claim.bpmn', headers);
@@ -75,7 +75,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor with few permissions', { ti
       await manage('/process-instances', { processDefinitionId: 'claim' });
     await deployed(server, wideProcess('claim', 'Claim', 21), 'claim.bpmn', headers);
     browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser.close();
     await server.stop();

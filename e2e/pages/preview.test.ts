@@ -63,7 +63,7 @@ function statusOf(path, headers = {}) {
   );
 }
 
-describe.skipIf(CHROMIUM === undefined)('grevy preview', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('grevy preview', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-preview-'));
     await mkdir(join(directory, 'models'));
@@ -72,7 +72,7 @@ describe.skipIf(CHROMIUM === undefined)('grevy preview', { timeout: 120_000 }, (
     [address] = /http:\S+/.exec(String(await once(preview.stdout, 'data')));
     browser = await MonitorBrowser.start(new URL(address).host);
     page = await browser.openAddress('/');
-  }, 120_000);
+  });
   afterEach(() => expect(browser.takeProblems().filter((text) => !text.includes('net::ERR_'))).toEqual([]));
   afterAll(async () => {
     await browser?.close();

@@ -21,7 +21,7 @@ const REVIEW = `<userTask id="step" name="Review"><extensionElements><zeebe:user
   <zeebe:assignmentDefinition candidateGroups="sale_s" /></extensionElements></userTask>`;
 const host = '127.0.0.1';
 
-describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', { timeout: 240_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', () => {
   let [freeBytes, exportStatus, nowMs] = [1e12, 200, Date.now()];
   let mailServer: MailServer, browser: MonitorBrowser, dataDirectory: string, server, page;
   const target = createServer((request, response) =>
@@ -99,7 +99,7 @@ describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', { timeou
     await page.getByLabel('Username').fill('cleo');
     await page.getByLabel('Password').fill('cleo');
     await page.keyboard.press('Enter');
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

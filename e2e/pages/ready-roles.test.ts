@@ -43,7 +43,7 @@ const FORM = {
   components: [{ type: 'filepicker', key: 'receipt', label: 'Receipt' }],
 };
 
-describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('ready roles', () => {
   let directory;
   let server;
   let browser;
@@ -80,7 +80,7 @@ describe.skipIf(CHROMIUM === undefined)('ready roles', { timeout: 180_000 }, () 
     ])
       await deployed(server, text, name, company.headersOf('ci', PASSWORD));
     await asAnn('/process-instances', { processDefinitionId: 'salary' });
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

@@ -27,7 +27,7 @@ const model = (id: string, name: string, formId: string) =>
     <sequenceFlow id="c" sourceRef="sign" targetRef="paid" /><endEvent id="paid" name="Claim paid" />
   </process></definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('a requester', () => {
   let server, browser, ana, firstVersionKey;
 
   async function call(path, body?, method = 'POST', caller = headers) {
@@ -92,7 +92,7 @@ describe.skipIf(CHROMIUM === undefined)('a requester', { timeout: 180_000 }, () 
       await grant('PROCESS_DEFINITION', { resourceId }, 'CREATE_PROCESS_INSTANCE');
     ana = await browser.openAddress(FORM_ADDRESS);
     await signInAs(ana, 'ana', 'secret');
-  }, 120_000);
+  });
   afterEach(() =>
     expect(browser.takeProblems().filter((each) => !/status of 40[14]/.test(each))).toEqual([]),
   );

@@ -15,7 +15,7 @@ const MODEL = `process order
   f2: fork -> pack
   f3: fork -> approve`;
 
-describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the page of a canceled instance', () => {
   it('previews a restart, asks about a running loop, and links both instances', async () => {
     const server = await startServer(['--ephemeral']);
     onTestFinished(() => server.stop());

@@ -91,7 +91,7 @@ async function startSite(proxy, settingsFile, environment, issuerUrl = undefined
   return { directory, address, url, cert, certificateFile, server, browser, stop };
 }
 
-describe.skipIf(!hasOpenssl || CHROMIUM === undefined)('a server', { timeout: 180_000 }, () => {
+describe.skipIf(!hasOpenssl || CHROMIUM === undefined)('a server', () => {
   for (const [name, proxy] of Object.entries(PROXIES))
     describe.skipIf(!proxy.isInstalled)(`behind ${name}, with a context path and passwords`, () => {
       let site, client;
@@ -120,7 +120,7 @@ describe.skipIf(!hasOpenssl || CHROMIUM === undefined)('a server', { timeout: 18
         client = connect();
         const form = { name: 'review.form', content: Buffer.from(JSON.stringify(FORM)) };
         await client.deployResource({ resources: [...JOB_MODELS, REVIEW, form] });
-      }, 120_000);
+      });
       afterEach(() =>
         expect(site.browser.takeProblems().filter((each) => !/status of 401/.test(each))).toEqual([]),
       );

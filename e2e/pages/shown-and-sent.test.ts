@@ -25,7 +25,7 @@ const decision = (id, policy, ...outputs) =>
     </decisionTable></decision>
   </definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('on an open server', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('on an open server', () => {
   let server;
   let browser;
   let office;
@@ -76,7 +76,7 @@ describe.skipIf(CHROMIUM === undefined)('on an open server', { timeout: 120_000 
     server = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2' });
     browser = await MonitorBrowser.start(server.restAddress);
     office = new Office(server, browser);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

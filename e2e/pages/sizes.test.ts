@@ -46,12 +46,12 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
       key = await shop.start('wide', {
         ['a name that nobody would choose '.repeat(4)]: LONG_NAME.repeat(20),
       });
-    }, 120_000);
+    });
 
     it.each([
       ['wide', WIDE],
       ['narrow', NARROW],
-    ])('cuts nothing off on a %s screen', { timeout: 120_000 }, async (_size, viewport) => {
+    ])('cuts nothing off on a %s screen', async (_size, viewport) => {
       const page = await browser.open('/processes?process=wide', viewport);
       await drawn(page);
       await page.getByText('1 instance', { exact: true }).waitFor();
@@ -73,7 +73,7 @@ describe.skipIf(CHROMIUM === undefined)('the monitor', () => {
     });
   });
 
-  it('draws only the rows in sight of a history with 20,000', { timeout: 180_000 }, async () => {
+  it('draws only the rows in sight of a history with 20,000', async () => {
     // Given
     await shop.deployText('many.bpmn', manyRows(REPETITIONS));
     const key = await shop.start('many', {});

@@ -37,7 +37,7 @@ const modelOf = (
   </process>
 </definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('a submitted form', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-stored-forms-'));
     const { name, text } = examplesOf('docs/guides/users-and-groups.md').find(
@@ -51,7 +51,7 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
     };
     server = await startServer(['--ephemeral', '--config', file], company.environment(environment, file));
     browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();
@@ -69,7 +69,7 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', { timeout: 180_000 }
       page = await browser.openAddress('/tasklist');
       await signInAs(page, username, PASSWORD);
       await page.getByRole('navigation', { name: 'Views' }).waitFor();
-    }, 120_000);
+    });
 
     /** @returns the path of the task, the `due` that the script has stored, and a function that changes variables */
     async function open(components, variables) {

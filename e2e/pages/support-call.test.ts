@@ -34,7 +34,7 @@ const payoutOf = (bank: string) => `process payout
   f1: start -> notify
   f2: notify -> book`;
 
-describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)("a customer's call", () => {
   const payments: unknown[] = [];
   const bank = createServer((request, response) => {
     void json(request).then((payment) => {
@@ -94,7 +94,7 @@ describe.skipIf(CHROMIUM === undefined)("a customer's call", { timeout: 120_000 
     await post(`/user-tasks/${(await tasks())[0].userTaskKey}/completion`, { variables: { payout: 120 } });
     const incidents = async () => (await post('/incidents/search', { filter: { processInstanceKey } })).items;
     await vi.waitFor(async () => expect(await incidents()).toHaveLength(1), WAIT);
-  }, 90_000);
+  });
   afterAll(async () => {
     await browser?.close();
     await server?.stop();

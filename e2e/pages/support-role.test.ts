@@ -32,7 +32,7 @@ const MODEL = modelToXml(`process order
   f3: start -> delivered`);
 const LOCAL = { url: 'https://bank.example/pay', authentication: { type: 'noAuth' }, body: { total: 80 } };
 
-describe.skipIf(CHROMIUM === undefined)('the ready role support', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the ready role support', () => {
   let server, browser, key;
 
   async function call(method, path, body) {
@@ -69,7 +69,7 @@ describe.skipIf(CHROMIUM === undefined)('the ready role support', { timeout: 120
     });
     const failure = { retries: 0, errorMessage: 'Unknown country', variables: { error: { code: '422' } } };
     await call('POST', `/jobs/${jobKey}/failure`, failure);
-  }, 120_000);
+  });
   afterAll(async () => {
     await browser.close();
     await server.stop();

@@ -28,7 +28,7 @@ let directory, server, browser, office, mara, ben, ines;
 
 const text = (key, label) => ({ type: 'textfield', key, label });
 
-describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the task list', () => {
   beforeAll(async () => {
     directory = await mkdtemp(join(tmpdir(), 'grevy-tasklist-'));
     server = await startServer(['--data', directory], SETTINGS);
@@ -38,7 +38,7 @@ describe.skipIf(CHROMIUM === undefined)('the task list', { timeout: 240_000 }, (
     mara = await office.pageOf('mara');
     ben = await office.pageOf('ben', 'managers');
     ines = await office.pageOf('ines', 'accounting, audit');
-  }, 120_000);
+  });
   afterEach(() => expect(browser.takeProblems().filter((problem) => !EXPECTED.test(problem))).toEqual([]));
   afterAll(async () => {
     await browser?.close();

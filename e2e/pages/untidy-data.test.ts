@@ -78,13 +78,13 @@ const RATES = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" 
 </definitions>`;
 
 // The tests share one server. Those that change its data come last.
-describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', { timeout: 120_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the monitor on untidy data', () => {
   beforeAll(async () => {
     server = await startServer(['--ephemeral'], { ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3' });
     shop = new Shop(server);
     ({ orders, refunds } = await fillWithUntidyData(`http://${server.restAddress}`, { orders: 2 * SMALL }));
     browser = await MonitorBrowser.start(server.restAddress);
-  }, 120_000);
+  });
   afterEach(async () => {
     await page.close();
     expect(browser.takeProblems()).toEqual([]);

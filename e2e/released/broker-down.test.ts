@@ -17,35 +17,31 @@ const PAYMENTS = modelToXml(`process payments
 it.skipIf(RELEASE === undefined || NATS_SERVER === undefined).each([
   ['this version', undefined, LATEST_FEATURE_LEVEL],
   ['the previous release, which announce no stored level', RELEASE, undefined],
-])(
-  'repairs and checks work with brokers of %s',
-  async (_, firstEntry, announcedLevel) => {
-    const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, firstEntry });
-    onTestFinished(() => cluster.destroy());
-    const broker = cluster.broker(0);
-    await expect.poll(async () => (await deployed(broker, PAYMENTS)).status, EVENTUALLY).toBe(200);
-    const start = { processDefinitionId: 'payments', variables: { payees: ['A', 'B'] } };
-    const { processInstanceKey } = (await send(broker, 'POST', '/process-instances', { body: start })).body;
-    await cluster.stopBroker(2);
+])('repairs and checks work with brokers of %s', async (_, firstEntry, announcedLevel) => {
+  const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, firstEntry });
+  onTestFinished(() => cluster.destroy());
+  const broker = cluster.broker(0);
+  await expect.poll(async () => (await deployed(broker, PAYMENTS)).status, EVENTUALLY).toBe(200);
+  const start = { processDefinitionId: 'payments', variables: { payees: ['A', 'B'] } };
+  const { processInstanceKey } = (await send(broker, 'POST', '/process-instances', { body: start })).body;
+  await cluster.stopBroker(2);
 
-    const gateway = await startGateway(cluster);
+  const gateway = await startGateway(cluster);
 
-    const edits = [{ path: 'note', value: 'checked' }];
-    const edit = () =>
-      send(gateway, 'POST', `/grevy/element-instances/${processInstanceKey}/variable-edits`, {
-        body: { edits },
-      });
-    await expect.poll(edit, EVENTUALLY).toMatchObject({ status: 200 });
-    const unchecked = async () => (await send(gateway, 'GET', '/grevy/problems')).body.unchecked;
-    await expect.poll(unchecked, EVENTUALLY).toEqual([]);
-    expect(await storedFeatureLevels(cluster, [1])).toEqual([announcedLevel]);
+  const edits = [{ path: 'note', value: 'checked' }];
+  const edit = () =>
+    send(gateway, 'POST', `/grevy/element-instances/${processInstanceKey}/variable-edits`, {
+      body: { edits },
+    });
+  await expect.poll(edit, EVENTUALLY).toMatchObject({ status: 200 });
+  const unchecked = async () => (await send(gateway, 'GET', '/grevy/problems')).body.unchecked;
+  await expect.poll(unchecked, EVENTUALLY).toEqual([]);
+  expect(await storedFeatureLevels(cluster, [1])).toEqual([announcedLevel]);
 
-    // Writing this list unchecked would pay A twice. Without a refresh, the rules of both versions reject it.
-    const list = ['--variables', '{"payees":["B","A"]}', '--no-refresh-copies'];
-    const setVariables = ['set-variables', processInstanceKey, ...list];
-    const address = ['--rest-address', `http://${gateway.restAddress}`];
-    const { exitCode, stderr } = await run('grevy', [...setVariables, ...address]);
-    expect({ exitCode, stderr }).toEqual({ exitCode: 1, stderr: expect.stringMatching(/loop/) });
-  },
-  240_000,
-);
+  // Writing this list unchecked would pay A twice. Without a refresh, the rules of both versions reject it.
+  const list = ['--variables', '{"payees":["B","A"]}', '--no-refresh-copies'];
+  const setVariables = ['set-variables', processInstanceKey, ...list];
+  const address = ['--rest-address', `http://${gateway.restAddress}`];
+  const { exitCode, stderr } = await run('grevy', [...setVariables, ...address]);
+  expect({ exitCode, stderr }).toEqual({ exitCode: 1, stderr: expect.stringMatching(/loop/) });
+});

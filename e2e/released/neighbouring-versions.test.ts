@@ -21,7 +21,7 @@ const NEIGHBOURS = [
 ];
 
 describe.skipIf(RELEASE === undefined)('every reading command works', () => {
-  it.each(NEIGHBOURS)('%s', { timeout: 240_000 }, async (_, serverEntry, entry) => {
+  it.each(NEIGHBOURS)('%s', async (_, serverEntry, entry) => {
     const folder = directoryWith({});
     const server = await startServer(
       ['--data', join(folder, 'data')],
@@ -62,7 +62,7 @@ describe.skipIf(RELEASE === undefined)('every reading command works', () => {
 });
 
 describe.skipIf(RELEASE === undefined)('a strict migration passes, and reports its findings,', () => {
-  it.each(NEIGHBOURS)('%s', { timeout: 120_000 }, async (_, serverEntry, entry) => {
+  it.each(NEIGHBOURS)('%s', async (_, serverEntry, entry) => {
     const server = await startServer(['--ephemeral'], {}, 'start', serverEntry);
     onTestFinished(() => server.stop());
     const deploy = (type: string) =>

@@ -41,40 +41,36 @@ async function startOn(archive: string, part: string) {
   return { server, recordsFile };
 }
 
-it.each(CASES)(
-  'opens $archive, $part, and every order goes on to its end',
-  { timeout: 60_000 },
-  async ({ archive, part }) => {
-    const { server, recordsFile } = await startOn(archive, part);
-    const client = new GrevyClient({ address: `127.0.0.1:${server.gatewayAddress.port}`, environment: {} });
-    onTestFinished(async () => void (await client.close({ deadlineMs: 0 })));
+it.each(CASES)('opens $archive, $part, and every order goes on to its end', async ({ archive, part }) => {
+  const { server, recordsFile } = await startOn(archive, part);
+  const client = new GrevyClient({ address: `127.0.0.1:${server.gatewayAddress.port}`, environment: {} });
+  onTestFinished(async () => void (await client.close({ deadlineMs: 0 })));
 
-    const seen: unknown[] = [];
-    client.openWorker({
-      type: 'charge',
-      autoComplete: true,
-      handler: (job) => {
-        seen.push(JSON.parse(String(job.variables)));
-        return Promise.resolve({});
-      },
-    });
-    for (const correlationKey of ['at the job', 'at the message']) {
-      await client.publishMessage({ name: 'paid', correlationKey, timeToLive: 60_000 });
-    }
+  const seen: unknown[] = [];
+  client.openWorker({
+    type: 'charge',
+    autoComplete: true,
+    handler: (job) => {
+      seen.push(JSON.parse(String(job.variables)));
+      return Promise.resolve({});
+    },
+  });
+  for (const correlationKey of ['at the job', 'at the message']) {
+    await client.publishMessage({ name: 'paid', correlationKey, timeToLive: 60_000 });
+  }
 
-    await expect
-      .poll(async () =>
-        (await recordsIn(recordsFile))
-          .filter(
-            ({ intent, value }) => intent === 'ELEMENT_COMPLETED' && value['bpmnElementType'] === 'PROCESS',
-          )
-          .map(({ key }) => String(key))
-          .toSorted(),
-      )
-      .toEqual(['2251799813685251', '2251799813685259']);
-    expect(seen).toEqual([{ orderId: 'at the job', note: 'ü€😀' }]);
-  },
-);
+  await expect
+    .poll(async () =>
+      (await recordsIn(recordsFile))
+        .filter(
+          ({ intent, value }) => intent === 'ELEMENT_COMPLETED' && value['bpmnElementType'] === 'PROCESS',
+        )
+        .map(({ key }) => String(key))
+        .toSorted(),
+    )
+    .toEqual(['2251799813685251', '2251799813685259']);
+  expect(seen).toEqual([{ orderId: 'at the job', note: 'ü€😀' }]);
+});
 
 it('exports the value that a stored log has once with every record that refers to it', async () => {
   const { recordsFile } = await startOn('references.tar.gz', 'log alone');

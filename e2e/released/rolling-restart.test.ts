@@ -109,12 +109,12 @@ describe.skipIf(NATS_SERVER === undefined)('a rolling restart', () => {
         OLDER,
       );
     gateways = await Promise.all((await freePorts(2)).map(start));
-  }, 120_000);
+  });
 
   afterAll(async () => {
     await Promise.all(gateways.map((gateway) => gateway.stop()));
     await cluster?.destroy();
-  }, 60_000);
+  });
 
   test('given clients that create and complete, when all brokers are restarted in turn, then none sees an error', async () => {
     const [first] = gateways;

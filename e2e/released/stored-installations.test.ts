@@ -153,52 +153,48 @@ async function expectRefusalBesideOldBroker(cluster: RunningCluster, nodeId: num
 
 if (RELEASE_TO_STORE !== undefined) test('stores the data of a release', storeRelease, 240_000);
 
-describe.each(RELEASE_TO_STORE === undefined ? COMMITS : [])(
-  'the data of %s',
-  { timeout: 240_000 },
-  (commit) => {
-    test('opens in a single server, which processes the command that the release has left on its log', async () => {
-      const { directory, startSingle } = await installation(commit);
-      await leaveCreationOnLog(join(directory, 'single'));
-      await completeOrders(await startSingle('single'), WAITING + 1, COMPLETED);
-    });
+describe.each(RELEASE_TO_STORE === undefined ? COMMITS : [])('the data of %s', (commit) => {
+  test('opens in a single server, which processes the command that the release has left on its log', async () => {
+    const { directory, startSingle } = await installation(commit);
+    await leaveCreationOnLog(join(directory, 'single'));
+    await completeOrders(await startSingle('single'), WAITING + 1, COMPLETED);
+  });
 
-    test('is restored from its backup', async () => {
-      const { directory, env, startSingle } = await installation(commit);
-      const verified = await run('grevy', ['backup', 'verify', '1'], { env });
-      expect(verified).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('can be restored') });
-      expect(verified.stdout.includes('without checksums')).toBe(WITHOUT_CHECKSUMS.includes(commit));
-      const restored = await run(
-        'grevy',
-        ['restore', '--backup-id', '1', '--data', join(directory, 'restored')],
-        { env },
-      );
-      expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
-      await completeOrders(await startSingle('restored'), WAITING, COMPLETED);
-    });
-
-    test.skipIf(NATS_SERVER === undefined)(
-      'opens in a stopped cluster, but not beside a running broker of 0.1.0',
-      async () => {
-        const { cluster } = await installation(commit);
-        const [first] = await Promise.all([0, 1].map((nodeId) => cluster.startBroker(nodeId)));
-        await completeOrders(first, WAITING, COMPLETED);
-
-        // Without the third broker, the cluster already has the features of the previous release, on both partitions.
-        for (let count = 0; count < 2; count += 1) {
-          const { processInstanceKey } = await createOrder(first);
-          const edits = [
-            { path: 'note', expected: 'ü€😀' },
-            { path: 'isChecked', value: true },
-          ];
-          await post(first, `/grevy/element-instances/${processInstanceKey}/variable-edits`, { edits });
-          await post(first, `/process-instances/${processInstanceKey}/suspension`, {});
-        }
-
-        await expectRefusalBesideOldBroker(cluster, 2);
-        await createOrder(await cluster.startBroker(2));
-        expectAllReadable(cluster);
-      },
+  test('is restored from its backup', async () => {
+    const { directory, env, startSingle } = await installation(commit);
+    const verified = await run('grevy', ['backup', 'verify', '1'], { env });
+    expect(verified).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('can be restored') });
+    expect(verified.stdout.includes('without checksums')).toBe(WITHOUT_CHECKSUMS.includes(commit));
+    const restored = await run(
+      'grevy',
+      ['restore', '--backup-id', '1', '--data', join(directory, 'restored')],
+      { env },
     );
-  },
-);
+    expect(restored, restored.stderr).toMatchObject({ exitCode: 0 });
+    await completeOrders(await startSingle('restored'), WAITING, COMPLETED);
+  });
+
+  test.skipIf(NATS_SERVER === undefined)(
+    'opens in a stopped cluster, but not beside a running broker of 0.1.0',
+    async () => {
+      const { cluster } = await installation(commit);
+      const [first] = await Promise.all([0, 1].map((nodeId) => cluster.startBroker(nodeId)));
+      await completeOrders(first, WAITING, COMPLETED);
+
+      // Without the third broker, the cluster already has the features of the previous release, on both partitions.
+      for (let count = 0; count < 2; count += 1) {
+        const { processInstanceKey } = await createOrder(first);
+        const edits = [
+          { path: 'note', expected: 'ü€😀' },
+          { path: 'isChecked', value: true },
+        ];
+        await post(first, `/grevy/element-instances/${processInstanceKey}/variable-edits`, { edits });
+        await post(first, `/process-instances/${processInstanceKey}/suspension`, {});
+      }
+
+      await expectRefusalBesideOldBroker(cluster, 2);
+      await createOrder(await cluster.startBroker(2));
+      expectAllReadable(cluster);
+    },
+  );
+});

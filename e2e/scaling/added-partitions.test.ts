@@ -66,4 +66,4 @@ test('new partitions take instances and serve an open job stream, and their mess
   await expect.poll(() => found('process-instances', { state: 'COMPLETED' }), WAIT).toHaveLength(3);
   expect(await found('process-definitions')).toHaveLength(1);
   expect((await send(server, 'GET', '/grevy/health')).body).not.toHaveProperty('missingHistory');
-}, 180_000);
+});

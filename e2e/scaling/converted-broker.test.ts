@@ -100,5 +100,5 @@ describe.skipIf(RELEASE === undefined || NATS_SERVER === undefined)('a single br
       'has been converted',
     );
     await expect(cluster.startBesides('late', 0, {})).rejects.toThrow('already exists');
-  }, 240_000);
+  });
 });

@@ -17,7 +17,7 @@ import { votersOf } from './voters.js';
 const BROKERS = ['broker-0', 'broker-1', 'broker-2'];
 const PATIENTLY = { timeout: 90_000 };
 
-describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeout: 180_000 }, () => {
+describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', () => {
   let cluster: TestCluster;
   const voters = (nodeId = 0) => votersOf(cluster.settings(nodeId).directory);
 
@@ -33,7 +33,7 @@ describe.skipIf(NATS_SERVER === undefined)('a running cluster of three', { timeo
     const log = await (cluster.brokers[0] as Cluster).log(1);
     await appendAt(await leadEmptyLog(log), 1);
     await log.close();
-  }, 120_000);
+  });
   afterAll(() => cluster.destroy());
 
   test('refuses a broker with the node id of another one before it has started JetStream', async () => {

@@ -19,7 +19,7 @@ const NO_PERMISSIONS = { CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'false' };
 describe.skipIf(NATS_SERVER === undefined).each([
   { size: 1, env: { ZEEBE_BROKER_GATEWAY_ENABLE: 'false' } },
   { size: 3, env: {} },
-])('in front of $size brokers that require passwords', { timeout: 120_000 }, ({ size, env }) => {
+])('in front of $size brokers that require passwords', ({ size, env }) => {
   let cluster: RunningCluster;
   beforeAll(async () => {
     cluster = await RunningCluster.start({
@@ -27,8 +27,8 @@ describe.skipIf(NATS_SERVER === undefined).each([
       partitionsCount: 1,
       env: { ...PASSWORDS, ...NO_PERMISSIONS, ...env },
     });
-  }, 120_000);
-  afterAll(() => cluster.destroy(), 60_000);
+  });
+  afterAll(() => cluster.destroy());
 
   async function startGateway(security = {}) {
     const [port] = await freePorts(1);

@@ -74,7 +74,7 @@ it('restores users and permissions, and ends the streams of every gateway proces
 
   for (const ended of await Promise.all(jobStreams)) expect(ended).toContain('has lost a permission');
   expect(await events.text()).toContain('retry:');
-}, 120_000);
+});
 
 it('manages identity data in the test engine, which forgets it with a purge', async () => {
   const engine = await whenReady(startProgram('grevy', ['test-engine', ...FREE_PORTS]));
@@ -88,4 +88,4 @@ it('manages identity data in the test engine, which forgets it with a purge', as
   await fetch(`http://${engine.managementAddress}/actuator/cluster/purge`, { method: 'POST' });
 
   await expect.poll(async () => (await grevy('group list')).stderr, { timeout: 20_000 }).toBe('No groups.\n');
-}, 60_000);
+});

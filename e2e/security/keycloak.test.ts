@@ -9,7 +9,7 @@ import { startKeycloak } from '@grevy/test-support/servers/keycloak';
 
 const OIDC = 'CAMUNDA_SECURITY_AUTHENTICATION_OIDC';
 
-describe.skipIf(process.env['GREVY_RELEASE_TEST'] !== 'true')('Keycloak', { timeout: 120_000 }, () => {
+describe.skipIf(process.env['GREVY_RELEASE_TEST'] !== 'true')('Keycloak', () => {
   let keycloak, server, browser, issuers;
 
   beforeAll(async () => {

@@ -21,7 +21,6 @@ function issue(directory: string, name: string, issuer?: string): void {
 
 test.skipIf(NATS_SERVER === undefined || !hasOpenssl)(
   'brokers with certificates of their own trust the CA file, and a root that is added to it later',
-  { timeout: 240_000 },
   async () => {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-ca-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -13,7 +13,6 @@ const EVENTUALLY = { timeout: 90_000, interval: 500 };
 
 test.skipIf(NATS_SERVER === undefined || !hasOpenssl)(
   'after a renewal, each port has the new certificate, a restarted broker rejoins, and a running client connects',
-  { timeout: 240_000 },
   async () => {
     const directory = mkdtempSync(join(tmpdir(), 'grevy-renewal-'));
     onTestFinished(() => rmSync(directory, { recursive: true }));

@@ -145,7 +145,7 @@ describe.skipIf(!hasOpenssl)('with TLS and tokens', () => {
   });
 
   describe.each(Object.entries(clients))('%s', (name, open) => {
-    it.skipIf(open === undefined)('works', { timeout: 90_000 }, async () => {
+    it.skipIf(open === undefined)('works', async () => {
       const client = await open?.(access(SECRET));
       if (client === undefined) return;
       const id = `secured-${name.replaceAll(/\W/g, '')}`;
@@ -167,7 +167,7 @@ describe.skipIf(!hasOpenssl)('with TLS and tokens', () => {
       await client.close();
     });
 
-    it.skipIf(open === undefined)('does not get in by a wrong secret', { timeout: 90_000 }, async () => {
+    it.skipIf(open === undefined)('does not get in by a wrong secret', async () => {
       const client = await open?.(access('guessed'));
       if (client === undefined) return;
       const { refusedClients } = issuer;

@@ -43,9 +43,8 @@ test.each([
     expect(results.reduce((sum, result) => sum + result[effect], 0)).toBeGreaterThan(0);
     expect(new Set(results.map(({ crashes }) => crashes))).toEqual(new Set([0, 1]));
   },
-  120_000,
 );
 
 test('given a leader that is killed while it steps down for its removal, then no call fails', async () => {
   expect(await simulateBusyScaling(64)).toMatchObject({ crashes: 1 });
-}, 120_000);
+});

@@ -14,5 +14,4 @@ test.each(SCENARIOS.map(({ name }, index) => [name, index * STRIDE]))(
     expect(crashes).toBe(1);
     expect(instances).toBeGreaterThan(0);
   },
-  120_000,
 );

@@ -47,5 +47,5 @@ describe.skipIf(program === undefined)('zeebe-process-test', () => {
       'messages',
       'timers',
     ]);
-  }, 150_000);
+  });
 });

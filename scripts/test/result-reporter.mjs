@@ -59,6 +59,8 @@ export default class ResultReporter {
         ...resultOf(test),
         isLong: test.tags.includes('long'),
         cpuMs: test.meta().cpuMs,
+        durationMs: test.diagnostic()?.duration,
+        timeoutMs: test.options.timeout,
       })),
       ...outcome,
     });

@@ -4,6 +4,8 @@ import { hasLongTests } from './tiers.mjs';
 const SLOWEST_FILES = 10;
 /** A unit test that takes more CPU time than this belongs to the long tests. */
 const MAX_QUICK_CPU_MS = 500;
+/** A test needs this reserve, because machines that run CI differ by almost as much. */
+const MIN_TIMEOUT_PER_DURATION = 3;
 const MAX_ERROR_LENGTH = 1_000;
 
 const testsWith = (wanted, files) =>
@@ -69,6 +71,17 @@ export function untaggedLongTests(files) {
     .map(
       ({ path, name, cpuMs }) =>
         `Needs the tag long: ${path} > ${name} (${Math.round(cpuMs)} ms of CPU time)`,
+    );
+}
+
+/** Names the tests that have passed, but would time out on a slower machine. */
+export function testsNearTimeout(files) {
+  const seconds = (ms) => Math.round(ms / 1000);
+  return testsWith('passed', files)
+    .filter(({ durationMs, timeoutMs }) => timeoutMs > 0 && timeoutMs < durationMs * MIN_TIMEOUT_PER_DURATION)
+    .map(
+      ({ path, name, durationMs, timeoutMs }) =>
+        `Near its timeout: ${path} > ${name} (${seconds(durationMs)} of ${seconds(timeoutMs)} s)`,
     );
 }
 

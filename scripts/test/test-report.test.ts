@@ -4,12 +4,19 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ROOT } from '../workspace.mjs';
-import { problemsOf, representativeFiles, selectedBy, untaggedLongTests, verdict } from './test-report.mjs';
+import {
+  problemsOf,
+  representativeFiles,
+  selectedBy,
+  testsNearTimeout,
+  untaggedLongTests,
+  verdict,
+} from './test-report.mjs';
 
 const JOB = { tier: 'e2e', files: ['a.test.js'] };
 
 /** Runs the source as a test file in a real Vitest. */
-function verdictOn(source: string, env = {}) {
+function outcomeOf(source: string, env = {}) {
   const cwd = realpathSync(mkdtempSync(join(tmpdir(), 'grevy-verdict-')));
   onTestFinished(() => rmSync(cwd, { recursive: true }));
   writeFileSync(join(cwd, 'a.test.js'), source);
@@ -26,7 +33,12 @@ function verdictOn(source: string, env = {}) {
     { cwd, env: { ...process.env, ...env, GREVY_TEST_REPORT: 'report.json' } },
   );
   const results = JSON.parse(readFileSync(join(cwd, 'report.json'), 'utf8'));
-  return verdict(results, problemsOf(JOB, { hasPassed: status === 0, results }));
+  return { hasPassed: status === 0, results };
+}
+
+function verdictOn(source: string, env = {}) {
+  const outcome = outcomeOf(source, env);
+  return verdict(outcome.results, problemsOf(JOB, outcome));
 }
 
 test('the summary has the differences that the message of an assertion leaves out', () => {
@@ -116,6 +128,16 @@ test('an untagged test with over half a second of CPU time is named, and the run
 
   expect(untaggedLongTests(files)).toEqual(['Needs the tag long: a.test.js > slow (612 ms of CPU time)']);
   expect(verdict(files, []).isGreen).toBe(true);
+});
+
+test('a test that has used over a third of its timeout is named', () => {
+  const { results } = outcomeOf(`test('limited', { timeout: 90_000 }, () => {});`);
+  const [file] = results;
+  const after = (durationMs) => testsNearTimeout([{ ...file, tests: [{ ...file.tests[0], durationMs }] }]);
+
+  expect(file.tests[0].durationMs).toBeTypeOf('number');
+  expect(after(30_000)).toEqual([]);
+  expect(after(31_000)).toEqual(['Near its timeout: a.test.js > limited (31 of 90 s)']);
 });
 
 test('the time of a file counts only if the file has run as it does in CI', () => {

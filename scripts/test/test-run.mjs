@@ -10,6 +10,7 @@ import {
   representativeFiles,
   selectedBy,
   slowestFiles,
+  testsNearTimeout,
   unexpectedSkips,
   untaggedLongTests,
   verdict,
@@ -119,7 +120,7 @@ export class TestRun {
     noteMeasurements(representativeFiles(this.#files, ALLOWED_SKIPS));
     console.log('\n== summary');
     const { isGreen, lines } = verdict(this.#files, this.#problems, MISSING_DATA);
-    const notes = [...untaggedLongTests(this.#files), ...this.#notes];
+    const notes = [...untaggedLongTests(this.#files), ...testsNearTimeout(this.#files), ...this.#notes];
     console.log(['Slowest files:', ...slowestFiles(this.#files), '', ...notes, ...lines].join('\n'));
     process.exitCode = isGreen ? 0 : 1;
   }

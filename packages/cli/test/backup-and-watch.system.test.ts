@@ -66,46 +66,42 @@ describe('grevy backup', () => {
 });
 
 describe('grevy deploy --watch', () => {
-  it(
-    'deploys each change, and outlasts a broken model and a restart of the server',
-    { timeout: 120_000 },
-    async () => {
-      // Given
-      const models = join(folder, 'models');
-      mkdirSync(models);
-      const save = (name: string, xml: string): void => {
-        writeFileSync(join(models, '.saving'), xml);
-        renameSync(join(models, '.saving'), join(models, name));
-      };
-      save('order.bpmn', ORDER);
-      const watcher = startProgram('grevy', ['deploy', '--watch', models, '--address', server.address]);
-      onTestFinished(() => void watcher.kill('SIGKILL'));
-      const ended = new Promise((resolve) => watcher.once('close', resolve));
-      let output = '';
-      for (const stream of [watcher.stdout, watcher.stderr])
-        stream?.on('data', (text: Buffer) => (output += text.toString()));
-      const printed = (text: string) => expect.poll(() => output).toContain(text);
-      await printed('process order, version 1');
+  it('deploys each change, and outlasts a broken model and a restart of the server', async () => {
+    // Given
+    const models = join(folder, 'models');
+    mkdirSync(models);
+    const save = (name: string, xml: string): void => {
+      writeFileSync(join(models, '.saving'), xml);
+      renameSync(join(models, '.saving'), join(models, name));
+    };
+    save('order.bpmn', ORDER);
+    const watcher = startProgram('grevy', ['deploy', '--watch', models, '--address', server.address]);
+    onTestFinished(() => void watcher.kill('SIGKILL'));
+    const ended = new Promise((resolve) => watcher.once('close', resolve));
+    let output = '';
+    for (const stream of [watcher.stdout, watcher.stderr])
+      stream?.on('data', (text: Buffer) => (output += text.toString()));
+    const printed = (text: string) => expect.poll(() => output).toContain(text);
+    await printed('process order, version 1');
 
-      // When a model is broken, and fixed
-      save('order.bpmn', '<definitions');
-      await printed('INVALID_ARGUMENT');
-      save('order.bpmn', ORDER.replace('type="work"', 'type="other-work"'));
-      await printed('process order, version 2');
+    // When a model is broken, and fixed
+    save('order.bpmn', '<definitions');
+    await printed('INVALID_ARGUMENT');
+    save('order.bpmn', ORDER.replace('type="work"', 'type="other-work"'));
+    await printed('process order, version 2');
 
-      // When a model is added while the server is down
-      await server.stop();
-      save('return.bpmn', ORDER.replaceAll('"order"', '"return"'));
-      await printed('Retrying until the gateway responds');
-      server = await start('--port', server.address.replace(/.*:/, ''));
+    // When a model is added while the server is down
+    await server.stop();
+    save('return.bpmn', ORDER.replaceAll('"order"', '"return"'));
+    await printed('Retrying until the gateway responds');
+    server = await start('--port', server.address.replace(/.*:/, ''));
 
-      // Then
-      await printed('process return, version 1');
-      expect(output).not.toContain('version 3');
-      watcher.kill('SIGINT');
-      expect(await ended).toBe(0);
-    },
-  );
+    // Then
+    await printed('process return, version 1');
+    expect(output).not.toContain('version 3');
+    watcher.kill('SIGINT');
+    expect(await ended).toBe(0);
+  });
 
   it('fails at once for a file that does not exist', async () => {
     const finished = await run('grevy', [

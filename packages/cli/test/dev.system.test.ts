@@ -65,7 +65,7 @@ function startProject(files: Record<string, string>, ...args: string[]) {
   return { folder, child, closed, save, printed };
 }
 
-describe('grevy dev', { timeout: 180_000 }, () => {
+describe('grevy dev', () => {
   let project: ReturnType<typeof startProject>, client: GrevyClient, port: string;
   const create = async (bpmnProcessId: string) =>
     (await client.createProcessInstance({ bpmnProcessId })).processInstanceKey;
@@ -84,7 +84,7 @@ describe('grevy dev', { timeout: 180_000 }, () => {
     const environment = { CAMUNDA_BASIC_AUTH_USERNAME: 'admin', CAMUNDA_BASIC_AUTH_PASSWORD: password };
     client = new GrevyClient({ address: `127.0.0.1:${port}`, environment });
     await project.printed(/Deployed process payment, version 1[^]*Ctrl-C/);
-  }, 180_000);
+  });
   afterAll(async () => {
     await client?.close({ deadlineMs: 0 });
     await Promise.all(cleanUps.map((cleanUp) => cleanUp()));

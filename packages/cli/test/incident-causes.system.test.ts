@@ -14,7 +14,7 @@ beforeAll(async () => {
   await fillWithUntidyData(`http://${api.restAddress}`, { miwg: false });
   // The generator fails this job last.
   await vi.waitUntil(async () => (await incidents()).includes('Überweisung'), { timeout: 20_000 });
-}, 60_000);
+});
 afterAll(() => api.stop());
 
 it('shows one line of each error, and its stack trace on request', async () => {

@@ -49,30 +49,27 @@ async function work(type: string) {
   return jobs[0].processInstanceKey;
 }
 
-it(
-  'brings back a selection that was canceled by mistake, each instance once',
-  { timeout: 60_000 },
-  async () => {
-    await deployed(
-      server,
-      modelToXml(`process order
+it('brings back a selection that was canceled by mistake, each instance once', async () => {
+  await deployed(
+    server,
+    modelToXml(`process order
       start: startEvent
       wait: intermediateCatchEvent timeDuration=P1D
       pack: serviceTask type=pack loop.inputCollection="=[1,2]"
       f1: start -> wait
       f2: wait -> pack`),
-    );
-    const keys = [];
-    for (const elementId of ['wait', 'wait', 'pack']) {
-      const body = { processDefinitionId: 'order', startInstructions: [{ elementId }] };
-      keys.push((await send(server, 'POST', '/process-instances', { body })).body.processInstanceKey);
-    }
-    await expect.poll(() => count('ACTIVE')).toBe(3);
-    await grevy('cancel', 'process:order', '--yes');
-    await expect.poll(() => count('TERMINATED')).toBe(3);
+  );
+  const keys = [];
+  for (const elementId of ['wait', 'wait', 'pack']) {
+    const body = { processDefinitionId: 'order', startInstructions: [{ elementId }] };
+    keys.push((await send(server, 'POST', '/process-instances', { body })).body.processInstanceKey);
+  }
+  await expect.poll(() => count('ACTIVE')).toBe(3);
+  await grevy('cancel', 'process:order', '--yes');
+  await expect.poll(() => count('TERMINATED')).toBe(3);
 
-    expect((await grevy('restart', 'process:order', '--dry-run')).stdout)
-      .toBe(`This would restart 2 process instances.
+  expect((await grevy('restart', 'process:order', '--dry-run')).stdout)
+    .toBe(`This would restart 2 process instances.
 Continues at:
   2 × wait
 What differs:
@@ -80,84 +77,79 @@ What differs:
 1 process instance would be left out:
   1, such as ${keys[2]}: 'pack' was under way, and can only run again as a whole. Accept that with --rerun pack.
 `);
-    expect((await grevy('restart', 'process:order')).stderr).toContain('Confirm with --yes');
-    expect((await grevy('restart', '1', '--yes')).exitCode).toBe(1);
-    expect(await count('ACTIVE')).toBe(0);
+  expect((await grevy('restart', 'process:order')).stderr).toContain('Confirm with --yes');
+  expect((await grevy('restart', '1', '--yes')).exitCode).toBe(1);
+  expect(await count('ACTIVE')).toBe(0);
 
-    const [{ processInstanceKey }] = JSON.parse(
-      (await grevy('restart', keys[0], '--yes', '--json')).stdout,
-    ).items;
-    const partly = await grevy('restart', 'process:order', '--yes');
-    const rest = await grevy('restart', 'process:order', '--rerun', 'pack', '--yes');
+  const [{ processInstanceKey }] = JSON.parse(
+    (await grevy('restart', keys[0], '--yes', '--json')).stdout,
+  ).items;
+  const partly = await grevy('restart', 'process:order', '--yes');
+  const rest = await grevy('restart', 'process:order', '--rerun', 'pack', '--yes');
 
-    expect(partly).toMatchObject({
-      exitCode: 1,
-      stdout: expect.stringContaining(`  ${keys[0]} is now ${processInstanceKey}`),
-    });
-    expect(rest).toMatchObject({
-      exitCode: 0,
-      stdout: expect.stringContaining('Already restarted: 2 process instances'),
-    });
-    await expect.poll(() => count('ACTIVE')).toBe(3);
-    expect((await grevy('instance', keys[0])).stdout).toContain(`Restarted as: ${processInstanceKey}`);
-    expect((await grevy('instance', processInstanceKey)).stdout).toContain(`Restarted from: ${keys[0]}`);
-  },
-);
+  expect(partly).toMatchObject({
+    exitCode: 1,
+    stdout: expect.stringContaining(`  ${keys[0]} is now ${processInstanceKey}`),
+  });
+  expect(rest).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining('Already restarted: 2 process instances'),
+  });
+  await expect.poll(() => count('ACTIVE')).toBe(3);
+  expect((await grevy('instance', keys[0])).stdout).toContain(`Restarted as: ${processInstanceKey}`);
+  expect((await grevy('instance', processInstanceKey)).stdout).toContain(`Restarted from: ${keys[0]}`);
+});
 
-it(
-  'starts no case twice, however often and whenever a search is repeated',
-  { timeout: 120_000 },
-  async () => {
-    const ending = fc.constantFrom('COMPLETED', 'TERMINATED');
-    const search = fc.constantFrom(
-      '',
-      'state:canceled',
-      'state:completed',
-      'state:canceled,completed',
-      'parent:none',
-    );
-    let processes = 0;
+it('starts no case twice, however often and whenever a search is repeated', async () => {
+  const ending = fc.constantFrom('COMPLETED', 'TERMINATED');
+  const search = fc.constantFrom(
+    '',
+    'state:canceled',
+    'state:completed',
+    'state:canceled,completed',
+    'parent:none',
+  );
+  let processes = 0;
 
-    await fc.assert(
-      fc.property(
-        fc.array(fc.tuple(ending, ending), { minLength: 1, maxLength: 3 }),
-        search,
-        fc.boolean(),
-        async (cases, term, isFromBeginning) => {
-          const id = `payout${++processes}`;
-          await deploy(id, `serviceTask type=${id}`);
-          const end = async (key: string, state: string) => {
-            if (state === 'TERMINATED') return cancel(key);
-            await stateIs(await work(id), state);
-          };
-          for (const [state] of cases) await end(await start(id), state);
-          const words = [
-            `process:${id}`,
-            ...(term ? [term] : []),
-            ...(isFromBeginning ? ['--from-beginning'] : []),
-          ];
-          const restart = async () =>
-            JSON.parse((await grevy('restart', ...words, '--yes', '--json')).stdout).items;
+  await fc.assert(
+    fc.property(
+      fc.array(fc.tuple(ending, ending), { minLength: 1, maxLength: 3 }),
+      search,
+      fc.boolean(),
+      async (cases, term, isFromBeginning) => {
+        const id = `payout${++processes}`;
+        await deploy(id, `serviceTask type=${id}`);
+        const end = async (key: string, state: string) => {
+          if (state === 'TERMINATED') return cancel(key);
+          await stateIs(await work(id), state);
+        };
+        for (const [state] of cases) await end(await start(id), state);
+        const words = [
+          `process:${id}`,
+          ...(term ? [term] : []),
+          ...(isFromBeginning ? ['--from-beginning'] : []),
+        ];
+        const restart = async () =>
+          JSON.parse((await grevy('restart', ...words, '--yes', '--json')).stdout).items;
 
-          const started = await restart();
-          const isSelected = (state: string) =>
-            state === 'COMPLETED' ? isFromBeginning && term !== 'state:canceled' : term !== 'state:completed';
-          expect(started).toHaveLength(cases.filter(([state]) => isSelected(state)).length);
-          expect(await restart()).toEqual([]);
-          // Without the option, a search continues a successor that was canceled anew, which repeats no work.
-          const endings = started.map((_, index) => (isFromBeginning ? cases[index][1] : 'COMPLETED'));
-          for (const state of ['TERMINATED', 'COMPLETED'])
-            for (const [index, { processInstanceKey }] of started.entries())
-              if (endings[index] === state) await end(processInstanceKey, state);
-          expect(await restart()).toEqual([]);
-        },
-      ),
-      { numRuns: 15, endOnFailure: true },
-    );
-  },
-);
+        const started = await restart();
+        const isSelected = (state: string) =>
+          state === 'COMPLETED' ? isFromBeginning && term !== 'state:canceled' : term !== 'state:completed';
+        expect(started).toHaveLength(cases.filter(([state]) => isSelected(state)).length);
+        expect(await restart()).toEqual([]);
+        // Without the option, a search continues a successor that was canceled anew, which repeats no work.
+        const endings = started.map((_, index) => (isFromBeginning ? cases[index][1] : 'COMPLETED'));
+        for (const state of ['TERMINATED', 'COMPLETED'])
+          for (const [index, { processInstanceKey }] of started.entries())
+            if (endings[index] === state) await end(processInstanceKey, state);
+        expect(await restart()).toEqual([]);
+      },
+    ),
+    { numRuns: 15, endOnFailure: true },
+  );
+});
 
-it('runs a completed case again only with the option, and says so', { timeout: 60_000 }, async () => {
+it('runs a completed case again only with the option, and says so', async () => {
   await deploy('payout', 'serviceTask type=pay');
   const key = await start('payout');
   await stateIs(await work('pay'), 'COMPLETED');
@@ -183,7 +175,7 @@ it('runs a completed case again only with the option, and says so', { timeout: 6
   expect((await grevy('restart', successor, '--from-beginning', '--yes')).stdout).toContain('Restarted 1');
 });
 
-it('counts the cases whose finished steps would run again', { timeout: 60_000 }, async () => {
+it('counts the cases whose finished steps would run again', async () => {
   await deploy('charge', 'serviceTask type=debit', 'serviceTask type=ship');
   await deploy('batch', 'callActivity calls=charge loop.inputCollection="=[1]"');
   for (let n = 0; n < 3; n++) await start('batch');
@@ -203,7 +195,7 @@ it('counts the cases whose finished steps would run again', { timeout: 60_000 },
   expect(stdout).toContain("1 × 's1' runs again as a whole. No step inside it had finished.");
 });
 
-it('names what has happened to each case since its cancellation', { timeout: 60_000 }, async () => {
+it('names what has happened to each case since its cancellation', async () => {
   const wait =
     'receiveTask message=paid correlationKey="=order.ref" in.callback="=string(camunda.processInstance.key)"';
   await deploy('booking listeners=cancel:release', wait);

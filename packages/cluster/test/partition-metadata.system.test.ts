@@ -6,7 +6,6 @@ import { requestJetStream } from '../src/jetstream/jetstream-api.js';
 
 test.skipIf(NATS_SERVER === undefined)(
   'given replicas that replay their Raft log, then replaced metadata stays deleted',
-  { timeout: 180_000 },
   async () => {
     const cluster = await TestCluster.create(3);
     onTestFinished(() => cluster.destroy());

@@ -183,7 +183,7 @@ test('given an exporter that lags by more than it may, then it is given up once,
 
   await expect.poll(() => runtime.advance(1000).then(() => exporting.ownPosition), POLLING).toBe(Infinity);
   expect(errors).toEqual([expect.stringContaining('is disabled')]);
-}, 20_000);
+});
 
 test('given a leader that lacks the exporter of its predecessor, then the log is kept until it hears of the removal', async () => {
   await writeRecords(20);

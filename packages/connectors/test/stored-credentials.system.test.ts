@@ -110,7 +110,7 @@ beforeAll(async () => {
     discoveryIntervalMs: 20,
     log: { debug: note, info: note, warn: note, error: note },
   });
-}, 60_000);
+});
 afterAll(async () => {
   await connectors.stop(0);
   await Promise.all([api.stop(), erp.close(), other.close(), unlisted.close()]);
@@ -191,7 +191,7 @@ it('polls with a credential, waits while it cannot be used, and notices each cha
   const authentication = { type: 'apiKey', name: 'Next', value: 'yes' };
   await createCredential('polled', { authentication, url }, 'tenants/%3Cdefault%3E');
   await completionOf(key);
-}, 60_000);
+});
 
 describe('the role support', () => {
   const AUTHENTICATED = { 'authentication.type': 'bearer', 'authentication.token': '{{secrets.OWN}}' };

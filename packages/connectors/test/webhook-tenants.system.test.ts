@@ -63,27 +63,23 @@ async function receiverOf(id: string, more = {}): Promise<string> {
   }
 }
 
-it(
-  'keeps an address for its tenant through deletions and restarts, until it is moved',
-  { timeout: 60_000 },
-  async () => {
-    const deleteFirst = await deploy('orders', 'acme');
-    await deploy('orders', 'globex');
-    const deleteSecond = await deploy('orders', 'acme');
-    expect(await receiverOf('orders')).toBe('acme');
+it('keeps an address for its tenant through deletions and restarts, until it is moved', async () => {
+  const deleteFirst = await deploy('orders', 'acme');
+  await deploy('orders', 'globex');
+  const deleteSecond = await deploy('orders', 'acme');
+  expect(await receiverOf('orders')).toBe('acme');
 
-    await deleteFirst();
-    expect(await receiverOf('orders')).toBe('acme');
-    await deleteSecond();
-    expect(await receiverOf('orders')).toMatch(/^503 .*belongs to .* another tenant/);
-    expect(await receiverOf('orders', { tenantIds: ['acme', 'globex'] })).toMatch(/^503 .*Choose the owner/);
-    await deploy('orders', 'acme');
-    expect(await receiverOf('orders')).toBe('acme');
+  await deleteFirst();
+  expect(await receiverOf('orders')).toBe('acme');
+  await deleteSecond();
+  expect(await receiverOf('orders')).toMatch(/^503 .*belongs to .* another tenant/);
+  expect(await receiverOf('orders', { tenantIds: ['acme', 'globex'] })).toMatch(/^503 .*Choose the owner/);
+  await deploy('orders', 'acme');
+  expect(await receiverOf('orders')).toBe('acme');
 
-    expect(await receiverOf('orders', { webhookTenants: { orders: 'globex' } })).toBe('globex');
-    expect(await receiverOf('orders')).toBe('globex');
-  },
-);
+  expect(await receiverOf('orders', { webhookTenants: { orders: 'globex' } })).toBe('globex');
+  expect(await receiverOf('orders')).toBe('globex');
+});
 
 it('serves nobody if a deleted version may have had the address first', async () => {
   const deleteFirst = await deploy('refunds', 'acme');

@@ -354,7 +354,7 @@ describe('requests', () => {
   });
 
   // A gigabyte is unpacked.
-  test('that unpack to more than allowed are refused, also by hundreds', { timeout: 120_000 }, async () => {
+  test('that unpack to more than allowed are refused, also by hundreds', async () => {
     const { address, bus, bystander } = await given();
     const { session } = rawClient(address);
     const bomb = frame(gzipSync(Buffer.alloc(5 * 1024 * 1024)), 1);

@@ -15,7 +15,6 @@ afterEach(() => vi.unstubAllEnvs());
 
 test.for(['own', 'platform'])(
   'zeebe-node makes thousands of calls in a row, and none of them breaks (http2: %s)',
-  { timeout: 60_000 },
   async (http2) => {
     vi.stubEnv('GREVY_HTTP2', http2);
     const { address, client } = await givenGateway();

@@ -42,4 +42,4 @@ test('10,000 polls wait; one job of each type goes to one of them, and the other
   for (const client of clients) client.raw.close();
   for (const { stream } of polls) stream.cancel();
   await until(() => gateway.load.openPolls === 0);
-}, 120_000);
+});

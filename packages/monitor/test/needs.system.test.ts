@@ -242,7 +242,7 @@ const isAccepted = (perform: () => Promise<unknown>) =>
     (error) => (error instanceof Denied ? false : Promise.reject(error)),
   );
 
-describe('what an action needs', { timeout: 60_000 }, () => {
+describe('what an action needs', () => {
   beforeAll(async () => {
     api = await startConfiguredApi(
       company.environment({
@@ -265,7 +265,7 @@ describe('what an action needs', { timeout: 60_000 }, () => {
     const { userTaskKey } = await firstOf('user-tasks', processInstanceKey);
     await asRoot('POST', `/user-tasks/${userTaskKey}/completion`, {});
     await asRoot('POST', '/process-instances/cancellation', { filter: { processInstanceKey } });
-  }, 60_000);
+  });
   afterAll(() => api.stop());
 
   it.each(Object.entries(ACTIONS))('%s', async (_name, [needs, perform]) => {

@@ -137,7 +137,7 @@ it('searches give the same rows in the same order, whatever they are sorted by a
     }
   });
   expect(partitions.size).toBe(PARTITIONS.length);
-}, 120_000);
+});
 
 it('queries about a definition are answered for all partitions, those about an instance by its own', async () => {
   await afterRandomWork(async ({ whole, merged }) => {
@@ -239,7 +239,7 @@ it('queries about a definition are answered for all partitions, those about an i
       await same((model) => model.ask('look-up', { key: processInstanceKey }, FULL_ACCESS));
     }
   });
-}, 120_000);
+});
 
 it('statistics leave out a deleted definition that has drained', async () => {
   const { cluster, coordinator, instances, events } = batchOperationScene(3, 1);

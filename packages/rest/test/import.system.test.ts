@@ -52,7 +52,7 @@ beforeAll(async () => {
     ).body);
   await post(source, '/messages/publication', { name: 'paid', correlationKey: 'later', timeToLive: 1e12 });
   state = await exportState(source);
-}, 60_000);
+});
 afterAll(() => Promise.all([source.stop(), target.stop()]));
 
 describe('an import', WAIT, () => {

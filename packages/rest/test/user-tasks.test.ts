@@ -133,8 +133,9 @@ it('answers a request after its listeners, with their corrections or their denia
     },
   });
   expect((await call('POST', `${task.path}/completion`)).status).toBe(409);
-  await vi.waitFor(async () =>
-    expect(await get(task.path)).toMatchObject({ state: 'ASSIGNING', assignee: null }),
+  await vi.waitFor(
+    async () => expect(await get(task.path)).toMatchObject({ state: 'ASSIGNING', assignee: null }),
+    20_000,
   );
   await post(`/jobs/${delegate.jobKey}/completion`, {
     result: { corrections: { assignee: 'bob', priority: null } },
@@ -158,7 +159,7 @@ it('answers a request after its listeners, with their corrections or their denia
     status: 409,
     body: { detail: expect.stringContaining("Reason to deny: 'Too much'") },
   });
-  await vi.waitFor(async () => expect(await get(task.path)).toMatchObject({ state: 'CREATED' }));
+  await vi.waitFor(async () => expect(await get(task.path)).toMatchObject({ state: 'CREATED' }), 20_000);
   expect(await get(task.path)).toMatchObject({
     assignee: 'bob',
     priority: 50,
@@ -224,7 +225,7 @@ it('completes a native task whose key is given as that of a job', async () => {
 
   await client.completeJob({ jobKey: task.userTaskKey, variables: { ok: true } });
 
-  await vi.waitFor(async () => expect(await get(task.path)).toMatchObject({ state: 'COMPLETED' }));
+  await vi.waitFor(async () => expect(await get(task.path)).toMatchObject({ state: 'COMPLETED' }), 20_000);
 });
 
 it('serves the embedded forms of a task and of a start event', async () => {
@@ -253,11 +254,15 @@ it('runs a global listener on every partition until it is deleted', { tags: 'lon
   const statesOfNewTasks = async () =>
     (await Promise.all([1, 2, 3].map(() => start('guarded')))).map(({ state }) => state);
 
-  await vi.waitFor(async () =>
-    expect(await statesOfNewTasks()).toEqual(['CREATING', 'CREATING', 'CREATING']),
+  await vi.waitFor(
+    async () => expect(await statesOfNewTasks()).toEqual(['CREATING', 'CREATING', 'CREATING']),
+    20_000,
   );
   expect((await call('DELETE', '/global-task-listeners/audit')).status).toBe(204);
-  await vi.waitFor(async () => expect(await statesOfNewTasks()).toEqual(['CREATED', 'CREATED', 'CREATED']));
+  await vi.waitFor(
+    async () => expect(await statesOfNewTasks()).toEqual(['CREATED', 'CREATED', 'CREATED']),
+    20_000,
+  );
   expect((await call('GET', '/global-task-listeners/audit')).status).toBe(404);
 });
 

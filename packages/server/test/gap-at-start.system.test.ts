@@ -30,7 +30,7 @@ async function startOrdersAndCompact(server: RunningServer, data: string): Promi
   await expect.poll(compacted, WAIT).not.toContain(firstSegment);
 }
 
-test('searches name the missing bytes, and the next start fills the gap', { timeout: 180_000 }, async () => {
+test('searches name the missing bytes, and the next start fills the gap', async () => {
   const data = join(directoryWith(), 'data');
   let server = await startServer(['--data', data], SETTINGS);
   onTestFinished(() => server.stop());
@@ -56,27 +56,23 @@ test('searches name the missing bytes, and the next start fills the gap', { time
 test.each([
   ['this version', false],
   ['1.5, which keeps its position', true],
-])(
-  'the read model comes back after a compaction without it by %s',
-  { timeout: 180_000 },
-  async (_, isKept) => {
-    const data = join(directoryWith(), 'data');
-    const positions = join(data, 'partitions', '1', 'exporters.json');
-    let server = await startServer(['--data', data], SETTINGS);
-    onTestFinished(() => server.stop());
-    await deployed(server, chargeProcess('orders'));
-    await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'orders' } });
-    await expect.poll(() => count(server), WAIT).toBe(1);
-    await server.stop();
-    const stale = readFileSync(positions);
-    server = await startServer(['--data', data, '--no-read-model'], SETTINGS);
-    await startOrdersAndCompact(server, data);
-    await server.stop();
-    if (isKept) writeFileSync(positions, stale);
+])('the read model comes back after a compaction without it by %s', async (_, isKept) => {
+  const data = join(directoryWith(), 'data');
+  const positions = join(data, 'partitions', '1', 'exporters.json');
+  let server = await startServer(['--data', data], SETTINGS);
+  onTestFinished(() => server.stop());
+  await deployed(server, chargeProcess('orders'));
+  await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'orders' } });
+  await expect.poll(() => count(server), WAIT).toBe(1);
+  await server.stop();
+  const stale = readFileSync(positions);
+  server = await startServer(['--data', data, '--no-read-model'], SETTINGS);
+  await startOrdersAndCompact(server, data);
+  await server.stop();
+  if (isKept) writeFileSync(positions, stale);
 
-    server = await startServer(['--data', data], SETTINGS);
+  server = await startServer(['--data', data], SETTINGS);
 
-    await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'orders' } });
-    await expect.poll(() => count(server), WAIT).toBe(1 + INSTANCES + 1);
-  },
-);
+  await send(server, 'POST', '/process-instances', { body: { processDefinitionId: 'orders' } });
+  await expect.poll(() => count(server), WAIT).toBe(1 + INSTANCES + 1);
+});

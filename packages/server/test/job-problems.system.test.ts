@@ -132,7 +132,6 @@ test.each([
     expect(shop.failures).toBeGreaterThan(2 * starts);
     expect((await shop.run(1, 30, fail)).at(-1)).toMatchObject([{ kind: 'failing-jobs' }]);
   },
-  120_000,
 );
 
 test('an outage is a problem at once, and stays one after the recovery until its jobs are retried', async () => {

@@ -14,7 +14,7 @@ const PASSWORDS = {
 };
 const DEMO = { authorization: `Basic ${btoa('demo:demo')}` };
 
-test('passwords change the format of a new exporter only', { timeout: 120_000 }, async () => {
+test('passwords change the format of a new exporter only', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-formats-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const exporter = (id: string) => ({

@@ -41,7 +41,7 @@ test('given refused records of a replica that leaves, then they move to a broker
   });
 
   configuration.update({ ...first, version: 2, partitions: [newPartition(1, [1], 'ACTIVE')] });
-  await vi.waitFor(() => expect(logger.warn).toHaveBeenCalledTimes(2));
+  await vi.waitFor(() => expect(logger.warn).toHaveBeenCalledTimes(2), 20_000);
   expect(await brokers[0].list()).toMatchObject([{ records: 2 }]);
   isReachable = true;
   runtime.runNext();

@@ -127,20 +127,16 @@ async function simulatedDay(run: string, seed: number): Promise<Day> {
   return { records, created };
 }
 
-it(
-  'given a day with timers, time-outs and retries, then every order ends, and the same seed gives the same records',
-  { timeout: 90_000 },
-  async () => {
-    const day = await simulatedDay('first', 7);
-    const again = await simulatedDay('again', 7);
+it('given a day with timers, time-outs and retries, then every order ends, and the same seed gives the same records', async () => {
+  const day = await simulatedDay('first', 7);
+  const again = await simulatedDay('again', 7);
 
-    const count = (...parts: readonly string[]): number =>
-      day.records.filter((record) => parts.every((part) => record.includes(part))).length;
-    expect(day.created).toBeGreaterThan(20);
-    expect(count('"bpmnElementType":"PROCESS"', '"intent":"ELEMENT_COMPLETED"')).toBe(day.created);
-    expect(count('"valueType":"TIMER"', '"intent":"TRIGGERED"')).toBe(day.created);
-    expect(count('"valueType":"JOB"', '"intent":"TIMED_OUT"')).toBeGreaterThan(0);
-    expect(count('"valueType":"JOB"', '"intent":"RECURRED_AFTER_BACKOFF"')).toBeGreaterThan(0);
-    expect(again.records).toEqual(day.records);
-  },
-);
+  const count = (...parts: readonly string[]): number =>
+    day.records.filter((record) => parts.every((part) => record.includes(part))).length;
+  expect(day.created).toBeGreaterThan(20);
+  expect(count('"bpmnElementType":"PROCESS"', '"intent":"ELEMENT_COMPLETED"')).toBe(day.created);
+  expect(count('"valueType":"TIMER"', '"intent":"TRIGGERED"')).toBe(day.created);
+  expect(count('"valueType":"JOB"', '"intent":"TIMED_OUT"')).toBeGreaterThan(0);
+  expect(count('"valueType":"JOB"', '"intent":"RECURRED_AFTER_BACKOFF"')).toBeGreaterThan(0);
+  expect(again.records).toEqual(day.records);
+});

@@ -15,11 +15,10 @@ test.each([
     expect(compared).toBeGreaterThan(5);
     expect(batchItems).toBeGreaterThan(0);
   },
-  120_000,
 );
 
 test('given polls that come and go under faults, then they get only their jobs, and in the append that creates them', async () => {
   const { sharedAppends } = await simulateCluster(2);
 
   expect(sharedAppends).toBeGreaterThan(0);
-}, 120_000);
+});

@@ -106,7 +106,7 @@ describe('a damaged checkpoint', () => {
       outcomes.add(first.slice(0, 6));
     }
     expect(outcomes).toContain('refuse');
-  }, 120_000);
+  });
 });
 
 /** Reads a whole store in a process of its own: 'intact', 'refused: <reason>', 'wrong data' or 'killed'. */

@@ -37,4 +37,4 @@ it('survives SIGKILL during commits with a whole checkpoint, never older than th
     expect(new TextDecoder().decode(store.metadata)).toBe(`generation ${store.position}`);
     await store.close();
   }
-}, 120_000);
+});

@@ -40,44 +40,40 @@ async function exportedPositions(directory: string): Promise<readonly number[]> 
     .map((line) => Number(JSON.parse(line).position));
 }
 
-test(
-  'given a process killed again and again, then no record is missing in the export, whatever was trimmed',
-  { timeout: 120_000 },
-  async () => {
-    const directory = await mkdtemp(join(tmpdir(), 'grevy-killed-'));
-    for (let round = 0; round < 6; round++) await runAndKill(directory, 150 + ((round * 97) % 250));
+test('given a process killed again and again, then no record is missing in the export, whatever was trimmed', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'grevy-killed-'));
+  for (let round = 0; round < 6; round++) await runAndKill(directory, 150 + ((round * 97) % 250));
 
-    const log = await LocalLog.open({
-      directory: join(directory, 'log'),
-      partitionId: 1,
-      segmentBytes: 16 * 1024,
-    });
-    const director = await ExporterDirector.open({
-      partitionId: 1,
-      log: { kind: 'directory', logDirectory: join(directory, 'log'), partitionDirectory: directory },
-      exporters: [
-        {
-          id: 'jsonl',
-          module: import.meta.resolve('@grevy/exporter-jsonl'),
-          args: { path: join(directory, 'records.jsonl'), maxFileBytes: 64 * 1024, flushIntervalMs: 5 },
-        },
-      ],
-      committedPosition: log.lastPosition,
-      logger: console,
-      timing: { storePositionsIntervalMs: 10 },
-    });
-    await untilStatus(director, storedAt(log.lastPosition));
-    await director.close();
-    await log.close();
+  const log = await LocalLog.open({
+    directory: join(directory, 'log'),
+    partitionId: 1,
+    segmentBytes: 16 * 1024,
+  });
+  const director = await ExporterDirector.open({
+    partitionId: 1,
+    log: { kind: 'directory', logDirectory: join(directory, 'log'), partitionDirectory: directory },
+    exporters: [
+      {
+        id: 'jsonl',
+        module: import.meta.resolve('@grevy/exporter-jsonl'),
+        args: { path: join(directory, 'records.jsonl'), maxFileBytes: 64 * 1024, flushIntervalMs: 5 },
+      },
+    ],
+    committedPosition: log.lastPosition,
+    logger: console,
+    timing: { storePositionsIntervalMs: 10 },
+  });
+  await untilStatus(director, storedAt(log.lastPosition));
+  await director.close();
+  await log.close();
 
-    const exported = await exportedPositions(directory);
-    expect(log.firstPosition).toBeGreaterThan(1);
-    expect([...new Set(exported)].sort((a, b) => a - b)).toEqual(
-      Array.from({ length: log.lastPosition }, (_, index) => index + 1),
-    );
-    // Each start repeats at most what had not been stored: between two starts the order holds.
-    const stepsBack = exported.filter((position, index) => position <= (exported[index - 1] ?? 0));
-    expect(stepsBack.length).toBeLessThanOrEqual(6);
-    await rm(directory, { recursive: true });
-  },
-);
+  const exported = await exportedPositions(directory);
+  expect(log.firstPosition).toBeGreaterThan(1);
+  expect([...new Set(exported)].sort((a, b) => a - b)).toEqual(
+    Array.from({ length: log.lastPosition }, (_, index) => index + 1),
+  );
+  // Each start repeats at most what had not been stored: between two starts the order holds.
+  const stepsBack = exported.filter((position, index) => position <= (exported[index - 1] ?? 0));
+  expect(stepsBack.length).toBeLessThanOrEqual(6);
+  await rm(directory, { recursive: true });
+});

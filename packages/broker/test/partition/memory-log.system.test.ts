@@ -41,7 +41,7 @@ it('given a broker without a data directory, when much has been written, then it
   }
 
   await expect.poll(() => broker.partitions[0]?.status.checkpoint?.position).toBeGreaterThan(0);
-}, 60_000);
+});
 
 it('given an exporter whose target is down, then clients wait before the log is full, and go on afterwards', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-memory-log-'));
@@ -67,4 +67,4 @@ it('given an exporter whose target is down, then clients wait before the log is 
     if (kind !== 'accepted') await expect.poll(async () => (await publish()).kind).toBe('accepted');
   }
   expect(broker.partitions[0]?.status.health).toBe('HEALTHY');
-}, 120_000);
+});

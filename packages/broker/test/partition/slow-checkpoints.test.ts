@@ -30,7 +30,7 @@ it.each(['resolve', 'reject'])(
     for (const megabytes of [40, 60, 80]) await growTo(megabytes);
 
     const waiting = fixture.create();
-    await vi.waitUntil(() => end);
+    await vi.waitUntil(() => end, 20_000);
     await settled();
     expect(fixture.partition.engine.state.jobs.size).toBe(3);
 

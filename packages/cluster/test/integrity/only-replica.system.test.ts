@@ -46,7 +46,7 @@ describe.skipIf(NATS_SERVER === undefined)('the only replica of a stream', () =>
     await broker.close();
     block = await fileOfReplica(directory, STREAM, STREAM_BLOCK);
     intact = readFileSync(block);
-  }, 60_000);
+  });
   beforeEach(async () => {
     writeFileSync(block, intact);
     await writeManifest(directory);
@@ -117,5 +117,5 @@ describe.skipIf(NATS_SERVER === undefined)('the only replica of a stream', () =>
     );
     rmSync(marker);
     expect(broker.storeReports()).toContainEqual({ store: 'documents', isDamaged: false });
-  }, 60_000);
+  });
 });

@@ -33,7 +33,7 @@ it('compares with the copy of feelin that form-js loads', () => {
   expect(here.resolve('@bpmn-io/feelin')).toBe(formJs.resolve('@bpmn-io/feelin'));
 });
 
-it('gives the results of feelin for the values of fields', { timeout: 180_000 }, async () => {
+it('gives the results of feelin for the values of fields', async () => {
   expect(compare(await fieldCases(1, 2_000))).toMatchInlineSnapshot(`
     {
       "equal": 1981,
@@ -46,7 +46,7 @@ it('gives the results of feelin for the values of fields', { timeout: 180_000 },
 /** feelin runs out of memory when it counts to a fraction or to a huge number. */
 const ENDLESS_IN_FEELIN = /\b(?:for|some|every)\b(?=.*\.\.).*(?:\d\.\d|\d{6}|\.\.\.)/s;
 
-it('differs from feelin over the FEEL facts only in known ways', { timeout: 180_000 }, () => {
+it('differs from feelin over the FEEL facts only in known ways', () => {
   const cases = topics()
     .flatMap(factsOf)
     .filter(({ expression }) => !ENDLESS_IN_FEELIN.test(expression))

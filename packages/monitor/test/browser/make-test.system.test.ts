@@ -40,7 +40,7 @@ describe.skipIf(CHROMIUM === undefined)('an instance in the monitor', () => {
     return (await promisify(execFile)(process.execPath, command, { cwd: folder, env })).stdout;
   }
 
-  it('is downloaded, and replayed as a test that passes', { timeout: 120_000 }, async () => {
+  it('is downloaded, and replayed as a test that passes', async () => {
     // Given
     const key = await shop.start('order', { orderId: 'A-1', total: 129.9 });
     await shop.complete('check-stock', { isThere: true });

@@ -38,38 +38,36 @@ describe.skipIf(CHROMIUM === undefined)('the monitor of a server with sign-in', 
     await issuer.stop();
   });
 
-  it(
-    'lets an admin in, keeps the session when its token expires, and lets them out',
-    { timeout: 120_000 },
-    async () => {
-      const page = await browser.open('/operations');
-      await page.getByRole('heading', { name: 'Sign in' }).waitFor();
-      expect(await seriousFindings(page)).toEqual([]);
-      await signIn(page, 'admin.ada');
-      await page.getByText('No active batch operations').waitFor();
-      expect(new URL(page.url()).pathname).toBe('/operate/operations');
-      const cookies = await page.context().cookies();
-      expect(cookies.filter(({ domain }) => domain === '127.0.0.1')).toContainEqual(
-        expect.objectContaining({ name: 'grevy-session', httpOnly: true, sameSite: 'Strict' }),
-      );
-      expect(
-        await page.evaluate(() => [document.cookie, { ...sessionStorage }, { ...localStorage }]),
-      ).toEqual(['', {}, {}]);
+  it('lets an admin in, keeps the session when its token expires, and lets them out', async () => {
+    const page = await browser.open('/operations');
+    await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+    expect(await seriousFindings(page)).toEqual([]);
+    await signIn(page, 'admin.ada');
+    await page.getByText('No active batch operations').waitFor();
+    expect(new URL(page.url()).pathname).toBe('/operate/operations');
+    const cookies = await page.context().cookies();
+    expect(cookies.filter(({ domain }) => domain === '127.0.0.1')).toContainEqual(
+      expect.objectContaining({ name: 'grevy-session', httpOnly: true, sameSite: 'Strict' }),
+    );
+    expect(await page.evaluate(() => [document.cookie, { ...sessionStorage }, { ...localStorage }])).toEqual([
+      '',
+      {},
+      {},
+    ]);
 
-      await expect.poll(() => issuer.renewals, { timeout: 30_000 }).toBeGreaterThan(0);
-      await page.getByRole('link', { name: 'Home', exact: true }).click();
-      await page.getByRole('button', { name: 'Deploy the example' }).click();
-      await page.getByText('Deployed order, version 1.').waitFor();
+    await expect.poll(() => issuer.renewals, { timeout: 30_000 }).toBeGreaterThan(0);
+    await page.getByRole('link', { name: 'Home', exact: true }).click();
+    await page.getByRole('button', { name: 'Deploy the example' }).click();
+    await page.getByText('Deployed order, version 1.').waitFor();
 
-      await page.getByRole('button', { name: 'Signed in as admin.ada' }).click();
-      expect(await seriousFindings(page)).toEqual([]);
-      await page.getByRole('button', { name: 'Sign out' }).click();
-      await confirmSignOut(page);
-      await page.getByRole('heading', { name: 'Sign in' }).waitFor();
-      expect(await statusOf(page, 'GET', '/topology')).toBe(401);
-      await page.context().close();
-    },
-  );
+    await page.getByRole('button', { name: 'Signed in as admin.ada' }).click();
+    expect(await seriousFindings(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await confirmSignOut(page);
+    await page.getByRole('heading', { name: 'Sign in' }).waitFor();
+    expect(await statusOf(page, 'GET', '/topology')).toBe(401);
+    await page.context().close();
+  });
 
   it.each([
     ['viewer.eve', 403, 403],

@@ -26,7 +26,7 @@ const decisionOf = (
 ) => `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="d" name="d" namespace="d">
   <decision id="risk" name="${name}"><literalExpression><text>1</text></literalExpression></decision></definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('the monitor with multi-tenancy', { timeout: 180_000 }, () => {
+describe.skipIf(CHROMIUM === undefined)('the monitor with multi-tenancy', () => {
   let server, browser;
 
   beforeAll(async () => {

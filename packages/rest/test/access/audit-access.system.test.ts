@@ -49,7 +49,7 @@ beforeAll(async () => {
     secret: 'NL91',
     headers: ADMIN,
   }));
-}, 60_000);
+});
 afterAll(() => server.stop());
 
 describe('reading', () => {
@@ -135,7 +135,7 @@ describe('a refused change', () => {
       const isChange = isWrite || path.includes('/links') || path.endsWith('/import/state');
       expect(results, `${method} ${path}`).toEqual(isChange ? ['FAIL'] : []);
     }
-  }, 120_000);
+  });
 
   it('has a known entity and operation on every route', () => {
     const unknown = OPERATIONS.filter(

@@ -198,10 +198,10 @@ beforeAll(async () => {
   heardByOther = await Promise.all(streams.map((path) => listen(server.plain, OTHER.headers, path)));
   heardByViewer = await Promise.all(streams.map((path) => listen(server.masked, VIEWER, path)));
   ofOwner = await plant(server.plain, OWNER);
-}, 120_000);
+});
 afterAll(() => server.stop());
 
-describe('the owner', { timeout: 120_000 }, () => {
+describe('the owner', () => {
   it('finds its data through every read, so the requests of the walk are meaningful', async () => {
     const visits = await walk(server.plain, OWNER.headers, READS, ofOwner.known);
     expect(summary(visits.filter((each) => each.status === 400 || each.status >= 500))).toEqual([]);
@@ -233,7 +233,7 @@ describe('the owner', { timeout: 120_000 }, () => {
   });
 });
 
-describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
+describe('a viewer, where a variable is masked,', () => {
   it.each(['masked', 'cluster'] as const)('reads its value nowhere (%s)', async (api) => {
     const { correlationKey: _secret, ...known } = ofOwner.known;
     const visits = await walk(server[api], VIEWER, READS, known);
@@ -321,7 +321,7 @@ describe('a viewer, where a variable is masked,', { timeout: 120_000 }, () => {
   });
 });
 
-describe('another tenant', { timeout: 120_000 }, () => {
+describe('another tenant', () => {
   // Hours and waiting times move with the clock, and health and cluster have the log positions of the whole server.
   const isSteady = ({ request }: Visit) =>
     !/(finished|slowest|busiest)-instances|heat-map|\/grevy\/(health|cluster|import)\b(?!-)/.test(request);
@@ -413,7 +413,7 @@ describe('another tenant', { timeout: 120_000 }, () => {
 });
 
 // It comes last, because attempts on identity data add entries to the audit log of the default tenant.
-describe('a viewer who tries to change something', { timeout: 120_000 }, () => {
+describe('a viewer who tries to change something', () => {
   it('may use no route and no gRPC call that changes something or hands out jobs', async () => {
     const visits = await walk(server.masked, VIEWER, WRITES, ofOwner.known);
     expect(summary(visits.filter((each) => each.status !== 403))).toEqual([]);

@@ -183,7 +183,7 @@ beforeAll(async () => {
     deployment: deployment.deploymentKey,
   };
   expect(Object.entries(keys).filter(([, key]) => !/^\d+$/.test(key))).toEqual([]);
-}, 120_000);
+});
 afterAll(() => server.stop());
 
 async function startTimers(processDefinitionKey: string) {

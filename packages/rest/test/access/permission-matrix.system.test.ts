@@ -83,7 +83,7 @@ beforeAll(async () => {
   await send(server, 'POST', '/global-task-listeners', { headers: ADMIN, body });
   await send(server, 'POST', '/groups', { headers: ADMIN, body: { groupId: 'any', name: MARKER } });
   await send(server, 'POST', '/roles', { headers: ADMIN, body: { roleId: 'any', name: MARKER } });
-}, 60_000);
+});
 afterAll(() => server.stop());
 
 async function visit(operation: Operation, headers: Record<string, string>) {

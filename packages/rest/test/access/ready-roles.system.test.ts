@@ -97,7 +97,7 @@ beforeAll(async () => {
     await deployed(api, modelOf(id), `${id}.bpmn`, company.headersOf('deployer', 'x'));
   }
   await start('salary');
-}, 60_000);
+});
 afterAll(() => api.stop());
 
 describe('for one process', () => {

@@ -226,7 +226,7 @@ describe('an ended task', () => {
     const key = await start('stuck', { amount: 1 });
     await complete(key, {});
     const task = await taskOf(key);
-    await vi.waitUntil(() => Date.now() > Date.parse(task.completionDate) + 1);
+    await vi.waitUntil(() => Date.now() > Date.parse(task.completionDate) + 1, 20_000);
     await set(key, { amount: 2 });
 
     expect(await shownBy(task)).toEqual({ amount: 1 });
