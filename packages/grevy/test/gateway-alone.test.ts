@@ -58,12 +58,18 @@ it('deploys, creates and completes; polls hear of new jobs', async () => {
   });
 });
 
-it('says that it knows no broker when the channel has closed, and the broker keeps nothing of it', async () => {
-  const { broker, calls, brokerEnd } = await givenGatewayAlone();
-  expect(await calls.call('Topology', {})).toMatchObject({ clusterSize: 1 });
+it(
+  'says that it knows no broker when the channel has closed, and the broker keeps nothing of it',
+  { tags: 'long' },
+  async () => {
+    const { broker, calls, brokerEnd } = await givenGatewayAlone();
+    expect(await calls.call('Topology', {})).toMatchObject({ clusterSize: 1 });
 
-  brokerEnd.close();
+    brokerEnd.close();
 
-  await expect.poll(() => calls.call('CreateProcessInstance', CREATE).catch(String)).toContain('UNAVAILABLE');
-  expect(broker.jobStreams.count).toBe(0);
-});
+    await expect
+      .poll(() => calls.call('CreateProcessInstance', CREATE).catch(String))
+      .toContain('UNAVAILABLE');
+    expect(broker.jobStreams.count).toBe(0);
+  },
+);

@@ -124,28 +124,32 @@ it('looks up only the rows near those that are written meanwhile, and reports no
   expect(rows).toBeLessThanOrEqual(2 * (KEYS_PER_SCRUB_BUCKET / 10 + SCRUBBED_ROWS_PER_STEP));
 });
 
-it.each(['indexOf', 'lastIndexOf'])('finds a flipped bit despite writes and restarts (%s)', (find) => {
-  const directory = mkdtempSync(join(tmpdir(), 'read-model-scrub-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const file = join(directory, 'read-model.db');
-  withDatabase(file, (database) => {
-    addVariables(database);
-    database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
-  });
-  const descriptor = openSync(file, 'r+');
-  writeSync(descriptor, 'q', readFileSync(file)[find]('precious'));
-  closeSync(descriptor);
-  const [writer, reader] = [opened(openDatabase, file), opened(openForReading, file)];
-  writer.exec('PRAGMA synchronous = OFF');
-
-  const scrubWhileWriting = () =>
-    scrub(reader, (pass) => {
-      writer.exec('UPDATE variables SET instance = instance + 1 WHERE key IN (10, 42000)');
-      return restarted(reader)(pass);
+it.each(['indexOf', 'lastIndexOf'])(
+  'finds a flipped bit despite writes and restarts (%s)',
+  { tags: 'long' },
+  (find) => {
+    const directory = mkdtempSync(join(tmpdir(), 'read-model-scrub-'));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    const file = join(directory, 'read-model.db');
+    withDatabase(file, (database) => {
+      addVariables(database);
+      database.exec('PRAGMA wal_checkpoint(TRUNCATE)');
     });
+    const descriptor = openSync(file, 'r+');
+    writeSync(descriptor, 'q', readFileSync(file)[find]('precious'));
+    closeSync(descriptor);
+    const [writer, reader] = [opened(openDatabase, file), opened(openForReading, file)];
+    writer.exec('PRAGMA synchronous = OFF');
 
-  expect(scrubWhileWriting).toThrow('row 43210 of variables does not match its indexes');
-});
+    const scrubWhileWriting = () =>
+      scrub(reader, (pass) => {
+        writer.exec('UPDATE variables SET instance = instance + 1 WHERE key IN (10, 42000)');
+        return restarted(reader)(pass);
+      });
+
+    expect(scrubWhileWriting).toThrow('row 43210 of variables does not match its indexes');
+  },
+);
 
 it('reads each entry once, whatever values a table has', { tags: 'long' }, () => {
   const database = opened();

@@ -29,13 +29,17 @@ describe.each(['native=true', ''])('the completion of a task (%s)', (kind) => {
     };
   }
 
-  it('passes with large and masked values while other variables change, and only once', async () => {
-    const long = JSON.stringify('ä😀"\n'.repeat(100_000));
-    const copies = '"copy":"DE02120300000000202051","error":"No account DE02120300000000202051"';
-    const { set, complete } = await openTask(`{"rows":${ROWS},"long":${long},"price":1.50,${copies}}`);
-    await set({ other: 1 });
-    expect([(await complete()).status, (await complete()).status]).toEqual([204, 404]);
-  });
+  it(
+    'passes with large and masked values while other variables change, and only once',
+    { tags: 'long' },
+    async () => {
+      const long = JSON.stringify('ä😀"\n'.repeat(100_000));
+      const copies = '"copy":"DE02120300000000202051","error":"No account DE02120300000000202051"';
+      const { set, complete } = await openTask(`{"rows":${ROWS},"long":${long},"price":1.50,${copies}}`);
+      await set({ other: 1 });
+      expect([(await complete()).status, (await complete()).status]).toEqual([204, 404]);
+    },
+  );
 
   it.each([{ rows: [] }, { note: null }])('is rejected after the change %j', async (change) => {
     const { set, complete } = await openTask();
