@@ -176,7 +176,28 @@ describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')(
       child.kill('SIGINT');
 
       expect(await closed).toEqual([0, null]);
-      expect(remainsOf(env)).toEqual([]);
+      // A nats-server that was still starting ends by itself.
+      await expect.poll(() => remainsOf(env)).toEqual([]);
+    });
+
+    it('leaves no nats-server behind that gets to run only after the others have been killed', async () => {
+      const late = `#!/bin/sh
+if [ "$1" = -c ]; then
+  directory=$(pwd)
+  : >"$HOME/spawned-$$"
+  while [ -d "$directory" ]; do ${pathOf('sleep')} 0.01; done
+  ${pathOf('sleep')} 0.1
+fi
+exec ${pathOf(NATS_SERVER)} "$@"`;
+      const { env } = await newUser();
+      writeFileSync(join(env.PATH, 'nats-server'), late, { mode: 0o755 });
+      const { child, closed, awaited } = start([...DEMO, ...FREE_PORTS], env);
+      await awaited(() => readdirSync(env.HOME).filter((name) => name.startsWith('spawned-')).length > 1);
+
+      child.kill('SIGINT');
+
+      expect(await closed).toEqual([0, null]);
+      await expect.poll(() => remainsOf(env)).toEqual([]);
     });
 
     it.skipIf(!hasNamespaces)('takes the usual ports in a network in which they are free', async () => {

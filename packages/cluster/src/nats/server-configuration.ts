@@ -105,7 +105,8 @@ export function serverConfiguration(
     server_tags: tags,
     listen: `127.0.0.1:${client.port}`,
     ...(restoreId === undefined ? {} : { client_advertise: clientUrlWith(restoreId, client.port) }),
-    pid_file: join(directory, 'server.pid'),
+    // The path is absolute, so that a server whose directory was moved away during its start exits. The demo relies on that.
+    pid_file: resolve(directory, 'server.pid'),
     log_file: join(directory, 'server.log'),
     logfile_size_limit: 10 * 1024 * 1024,
     logfile_max_num: 2,
