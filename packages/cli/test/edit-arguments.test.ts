@@ -59,10 +59,19 @@ it('attaches each expectation to its path', async () => {
   ]);
 });
 
+it('may expect a row and a field of it, as the command of Fix and retry does', async () => {
+  const edits = await typed({ set: ['a[2].n:=3'], expect: ['a[2].n:=1', 'a[2]:={"n":1}'] });
+  expect(JSON.parse(`{${editsMember(edits)}}`).edits).toEqual([
+    { path: 'a[2].n', value: 3, expected: 1 },
+    { path: 'a[2]', value: { n: 1 }, expected: { n: 1 } },
+  ]);
+});
+
 it.each([
   [{ set: ['a=1', 'a=2'] }, 'Change each value once'],
   [{ set: ['a.b=1'], unset: ['a'] }, "'a.b' and 'a' overlap"],
   [{ set: ['a=1'], unset: ['a.b'] }, "'a' and 'a.b' overlap"],
+  [{ set: ['b=1'], expect: ['a=1', 'a=2'] }, 'Expect each value once'],
   [{ expect: ['a=1'] }, 'needs --set or --unset'],
 ])('rejects %j', async (options, message) => {
   await expect(typed(options)).rejects.toThrow(message);

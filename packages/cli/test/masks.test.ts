@@ -132,6 +132,20 @@ describe('with masks', () => {
     expect((await shown(key)).payees[1]).toEqual({ name: 'Bob', iban: '(hidden)', city: 'Rom' });
   });
 
+  it('the command line expects both a row and its edited fields, as the monitor suggests', async () => {
+    const key = await start({ payees: [{ name: 'Ann', iban: IBAN, sum: -5 }] });
+    const edit = (name: string, sum: number) =>
+      grevy(
+        ...['set-variables', key, '--set', 'payees[1].iban="DE66"', '--expect', 'payees[1].iban="(hidden)"'],
+        ...['--set', 'payees[1].sum:=66', '--expect', `payees[1].sum:=${sum}`],
+        ...['--expect', `payees[1]:={"name":"${name}","iban":"(hidden)","sum":-5}`],
+      );
+    expect((await edit('Bob', -5)).stderr).toContain("'payees[1]' no longer has the expected value");
+    expect((await edit('Ann', 7)).stderr).toContain("'payees[1].sum' no longer has the expected value");
+    expect(await edit('Ann', -5)).toMatchObject({ exitCode: 0 });
+    expect((await shown(key)).payees).toEqual([{ name: 'Ann', iban: '(hidden)', sum: 66 }]);
+  });
+
   it('a copied string is no new variable, except for a program', { tags: 'long' }, async () => {
     const key = await start({ iban: IBAN });
     const variables = { note: 'Refund to (hidden)' };

@@ -55,9 +55,11 @@ export class EditArguments {
     this.#expectations = expect.map((argument) => assignmentOf('--expect', argument));
     if (expect.length > 0 && this.paths.length === 0)
       throw new UsageFailure('--expect needs --set or --unset');
-    const expected = this.#expectations.map(({ path }) => path);
-    rejectOverlaps(expected, 'Expect each value once');
-    rejectOverlaps(this.paths, 'Change each value once');
+    const expected = this.#expectations.map(({ path }) => formatVariablePath(path));
+    const repeated = expected.find((path, index) => expected.indexOf(path) < index);
+    if (repeated !== undefined)
+      throw new UsageFailure(`'${repeated}' is expected twice. Expect each value once`);
+    rejectOverlaps(this.paths);
   }
 
   get setPaths(): readonly VariablePath[] {
@@ -147,12 +149,12 @@ function pathOf(option: string, text: string): VariablePath {
   return parsed.path;
 }
 
-function rejectOverlaps(paths: readonly VariablePath[], advice: string): void {
+function rejectOverlaps(paths: readonly VariablePath[]): void {
   for (const [index, path] of paths.entries()) {
     const other = paths.slice(0, index).find((each) => isWithin(path, each) || isWithin(each, path));
     if (other !== undefined)
       throw new UsageFailure(
-        `'${formatVariablePath(other)}' and '${formatVariablePath(path)}' overlap. ${advice}`,
+        `'${formatVariablePath(other)}' and '${formatVariablePath(path)}' overlap. Change each value once`,
       );
   }
 }
