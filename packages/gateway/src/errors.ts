@@ -242,7 +242,7 @@ export function bearerTokenMissing(): GrpcError {
 
 /** The error for a token that is malformed, expired, or has the wrong issuer or audience. Only the log gets the exact reason. */
 export function bearerTokenInvalid(): GrpcError {
-  return unauthenticated('Failed to parse bearer token, see cause for details');
+  return unauthenticated(errorMessageOf('TOKEN_INVALID'));
 }
 
 /** The error that ends a stream whose token has expired, so that the client reopens it with a new token. */

@@ -10,6 +10,7 @@ const WORDINGS = {
   CREDENTIALS_MISSING:
     'Expected a username and a password in the header [authorization], with the scheme Basic',
   CREDENTIALS_INVALID: 'The username or the password is wrong',
+  TOKEN_INVALID: 'Failed to parse bearer token, see cause for details',
   TOKEN_EXPIRED: 'The bearer token of this stream has expired',
   IDENTITY_UNAVAILABLE:
     'The gateway cannot read users and permissions from partition 1 at present. Please try again later.',

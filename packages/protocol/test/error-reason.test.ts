@@ -25,6 +25,7 @@ it.each([
     'Expected a username and a password in the header [authorization], with the scheme Basic',
   ],
   ['CREDENTIALS_INVALID', 'The username or the password is wrong'],
+  ['TOKEN_INVALID', 'Failed to parse bearer token, see cause for details'],
   ['TOKEN_EXPIRED', 'The bearer token of this stream has expired'],
   [
     'IDENTITY_UNAVAILABLE',

@@ -15,7 +15,8 @@ export function withPermissionAdvice(message: string, reason = errorReasonOf(mes
   );
   if (resourceType === undefined || !isOfOperator) return message;
   return (
-    `${message}. The role operator has this permission if it is granted for all processes: "grevy grant operator --user NAME". ` +
-    `To grant only the permission, run "grevy authorization grant ${resourceType} '*' ${permission} --user NAME".`
+    `${message}. The check also reads what the process calls or links. ` +
+    `To grant the permission, run "grevy authorization grant ${resourceType} '*' ${permission} --user NAME", or use --client. ` +
+    `An ID in place of '*' may be enough. The role operator has this permission if it is granted for all processes.`
   );
 }
