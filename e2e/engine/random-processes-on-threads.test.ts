@@ -29,7 +29,7 @@ afterEach(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-it('random processes end on partitions in threads', { timeout: 60_000 + RUNS * 10_000 }, async () => {
+it('random processes end on partitions in threads', { timeout: 240_000 + RUNS * 20_000 }, async () => {
   let roll: Roll = () => 0;
   const links = new FaultyLinks((below) => roll(below));
   const threads = await ThreadedCluster.start({

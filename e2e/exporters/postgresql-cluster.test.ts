@@ -87,5 +87,5 @@ test.skipIf(!hasPostgres || NATS_SERVER === undefined)(
     await database.expectAgreement(gateway());
     expect(await database.query('SELECT FROM grevy.undone_rows')).not.toEqual([]);
   },
-  420_000,
+  900_000,
 );

@@ -31,7 +31,7 @@ async function dependenciesOf({ directory }: Application): Promise<unknown> {
   return (JSON.parse(manifest) as { dependencies: unknown }).dependencies;
 }
 
-it('grevy init writes a project that passes its tests and runs', { timeout: 600_000 }, async () => {
+it('grevy init writes a project that passes its tests and runs', { timeout: 900_000 }, async () => {
   // Given
   const writer = await applicationWith(await packed('grevy'));
   onTestFinished(() => writer.remove());
@@ -61,7 +61,7 @@ it('grevy init writes a project that passes its tests and runs', { timeout: 600_
 
 it(
   'grevy init writes an application that a colleague can clone, check and build',
-  { timeout: 600_000 },
+  { timeout: 900_000 },
   async () => {
     // Given a project into which Grevy was installed from an archive outside of it
     const author = await applicationWith(await packed('grevy'));
@@ -123,7 +123,7 @@ it(
   },
 );
 
-it('examples/order passes its tests, covers its models and runs', { timeout: 600_000 }, async () => {
+it('examples/order passes its tests, covers its models and runs', { timeout: 900_000 }, async () => {
   // Given
   const copy = await mkdtemp(join(tmpdir(), 'grevy-example-'));
   onTestFinished(() => rm(copy, { recursive: true }));

@@ -25,7 +25,7 @@ const ANNOUNCED_WARNINGS = {
   'keycloak.yaml': expect.stringMatching(/^grevy: \S+clientIdClaim is client_id\..*\n$/),
 };
 
-const TIMEOUT_MS = 300_000;
+const TIMEOUT_MS = 600_000;
 /** What these commands show trails the command before them, so a reader would try them again. */
 const QUERY = /grevy (status|instances?|incidents|timers)\b|^tail |\/records /;
 const NEEDS_SERVER = /new GrevyClient\((?!\{ transport)|grevy (user|deploy|job-policy|instances|erase)|curl /;

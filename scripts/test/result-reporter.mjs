@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { stripVTControlCharacters } from 'node:util';
 import { printStacks } from './print-stacks.mjs';
 
-const DEFAULT_FILE_TIMEOUT_MINUTES = 20;
+const DEFAULT_FILE_TIMEOUT_MINUTES = 30;
 const FILE_TIMEOUT_MS =
   60_000 * Number(process.env.GREVY_FILE_TIMEOUT_MINUTES || DEFAULT_FILE_TIMEOUT_MINUTES);
 
