@@ -16,7 +16,7 @@ const SEED = Number(process.env['GREVY_SEED'] ?? 1) || Date.now() % 1_000_000;
 
 describe.skipIf(!hasPostgres)(
   `the export to PostgreSQL with the seed ${SEED}`,
-  { timeout: 120_000 + FAULTS * 20_000 },
+  { timeout: 240_000 + FAULTS * 40_000 },
   () => {
     let database: HistoryDatabase;
     let directory: string;

@@ -8,7 +8,7 @@ import { packed } from '@grevy/test-support/install/archives';
 import { scriptWith } from '@grevy/test-support/repository/pages';
 import { expectFirstInstance } from './first-instance.js';
 
-const PNPM = 'pnpm@12.31.0';
+const PNPM = 'pnpm@12.32.0';
 const TIMEOUT_MS = 900_000;
 
 let archive: string;
@@ -40,6 +40,8 @@ it('gives the same with pnpm', { timeout: TIMEOUT_MS }, async () => {
   const shop = applicationIn(join(directory, 'pnpm-shop'), {
     // The tutorial is typed in a terminal. In CI, pnpm would refuse to add the new project's tools to the lockfile.
     CI: 'false',
+    // `pnpm init` names the newest release, which pnpm would download and run in place of the pinned one.
+    pnpm_config_pm_on_fail: 'ignore',
     XDG_CACHE_HOME: tools.directory,
     XDG_DATA_HOME: tools.directory,
     XDG_STATE_HOME: tools.directory,
