@@ -39,5 +39,5 @@ it.each([
   ['CREATE', 'AUTHORIZATION', false],
 ])('recommends the role operator for %s on %s only if that helps', (permission, type, helps) => {
   const message = `Unauthorized to perform operation '${permission}' on resource '${type}'`;
-  expect(withPermissionAdvice(message)).toEqual(helps ? expect.stringContaining('grant operator') : message);
+  expect(withPermissionAdvice(message)).toEqual(helps ? expect.stringContaining('role operator') : message);
 });
