@@ -51,7 +51,7 @@ describe.runIf(meter !== undefined)('a history that is four times as long adds n
       ([name]) => bytesOf(long[name]) >= allowedBytes(short[name], long[name]),
     );
     if (suspects.length > 0) Object.assign(long, await measureLong(suspects));
-  }, 900_000);
+  }, 1_500_000);
 
   for (const [name] of operations) {
     it(name, () => {

@@ -15,8 +15,6 @@ const PROGRESS_FILE = join(ROOT, '.cache/release-progress.json');
 const EXPLORER = ['packages/simulator/dist/explorer/command/main.js', '--minutes', '60'];
 /** The chaos test alone takes more than an hour. */
 const FILE_TIMEOUT_MINUTES = 180;
-/** Beside other files, this cluster is starved of CPU time, and its faults take hours. */
-const CHAOS = 'e2e/failover/chaos.test.ts';
 const ALL_AREAS = ['unit', 'system', ...Object.keys(AREAS), 'explorer'];
 
 function refuse(message) {
@@ -65,9 +63,7 @@ async function testTier(tier, paths) {
   await run.step(`the ${tier} tier`, async () => {
     if (tier !== 'e2e') await test(tier, short);
     const single = tier === 'e2e' ? [...long, ...short] : long;
-    const shared = single.filter((path) => path !== CHAOS);
-    await run.sideBySide(shared, (path, options) => test(tier, [path], options));
-    if (files.includes(CHAOS)) await test(tier, [CHAOS]);
+    await run.sideBySide(single, (path, options) => test(tier, [path], options));
   });
 }
 

@@ -5,6 +5,7 @@ import { MISSING_DATA } from '@grevy/test-support/repository/public-data.mjs';
 import { ROOT } from '../workspace.mjs';
 import { needsBundle } from './affected-tests.mjs';
 import { ALLOWED_SKIPS } from './allowed-skips.mjs';
+import { sideBySide } from './side-by-side.mjs';
 import {
   problemsOf,
   representativeFiles,
@@ -21,6 +22,8 @@ import { runVitest, WORKERS } from './vitest-process.mjs';
 const IS_CI = !['', 'false', '0'].includes(process.env.CI ?? '');
 /** More failed files than this have a common cause, and are not repeated. */
 const MAX_REPEATED_FILES = 5;
+/** These keep up a fixed load, with which their clusters fall behind for good if other files take processors from them. */
+const NEED_WHOLE_MACHINE = ['e2e/scaling/journey.test.ts', 'e2e/failover/chaos.test.ts'];
 
 /** The job as one would type it. */
 const nameOf = ({ files, env = {} }) =>
@@ -94,13 +97,11 @@ export class TestRun {
     return outcome.hasPassed && problems.length === 0;
   }
 
-  /** Calls `work` for the items in their order, several at a time, with the options for a job that runs beside others. */
-  async sideBySide(items, work) {
-    const waiting = items.values();
-    const worker = async (_, slot) => {
-      for (const item of waiting) await work(item, { slot });
-    };
-    await Promise.all(Array.from({ length: WORKERS.e2e }, worker));
+  /** Calls `work` for the files, several at a time, with the options for a job that runs beside others. */
+  async sideBySide(files, work) {
+    const shared = files.filter((path) => !NEED_WHOLE_MACHINE.includes(path));
+    await sideBySide(shared, work, WORKERS.e2e);
+    for (const path of files) if (!shared.includes(path)) await work(path);
   }
 
   /** Tells a fault from a test that depends on other files or on a quiet machine. The run stays red in both cases. */
