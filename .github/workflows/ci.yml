@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        shard: [1, 2, 3, 4]
+        shard: [1, 2, 3, 4, 5, 6, 7, 8]
     # .ci/install needs Debian 12 and root. Some tests create network namespaces, and killed servers need a parent that reaps them.
     container:
       image: node:26-bookworm

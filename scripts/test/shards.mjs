@@ -4,7 +4,7 @@ import { CORE } from '../../e2e/areas.mjs';
 import { recordedTimes } from './test-times.mjs';
 import { filesOfArea, testFiles } from './tiers.mjs';
 
-export const SHARDS = ['1', '2', '3', '4'];
+export const SHARDS = ['1', '2', '3', '4', '5', '6', '7', '8'];
 /** A file without a recorded time counts as an average one. */
 const DEFAULT_SECONDS = 35;
 
@@ -19,9 +19,9 @@ export const shardOfCommit = (commit) =>
  * @param times seconds by path
  * @returns the files of each shard, longest first, so that no worker starts a long file when the others are about to finish
  */
-export function balance(files, times) {
+export function balance(files, times, count = SHARDS.length) {
   const secondsOf = (path) => times[path] ?? DEFAULT_SECONDS;
-  const shards = SHARDS.map(() => ({ paths: [], seconds: 0 }));
+  const shards = Array.from({ length: count }, () => ({ paths: [], seconds: 0 }));
   for (const path of files.toSorted().sort((a, b) => secondsOf(b) - secondsOf(a))) {
     const shortest = shards.reduce((least, shard) => (shard.seconds < least.seconds ? shard : least));
     shortest.paths.push(path);

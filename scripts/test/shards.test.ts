@@ -16,14 +16,14 @@ test('the shards get equal times, whatever the order of the files', () => {
   const files = Object.keys(times);
   const shards = [['a'], ['b', 'g'], ['c', 'e'], ['d', 'f']];
 
-  expect(balance(files, times)).toEqual(shards);
-  expect(balance(files.toReversed(), times)).toEqual(shards);
+  expect(balance(files, times, 4)).toEqual(shards);
+  expect(balance(files.toReversed(), times, 4)).toEqual(shards);
 });
 
 test('a new file counts as an average one', () => {
   const times = { a: 300, b: 300, c: 300, d: 2, e: 1 };
 
-  expect(balance([...Object.keys(times), 'new'], times)).toEqual([['a'], ['b'], ['c'], ['new', 'd', 'e']]);
+  expect(balance([...Object.keys(times), 'new'], times, 4)).toEqual([['a'], ['b'], ['c'], ['new', 'd', 'e']]);
 });
 
 test('recording changes only the files that ran, and drops those that are gone', () => {
@@ -39,7 +39,7 @@ test('recording changes only the files that ran, and drops those that are gone',
 });
 
 test('an unknown shard is an error, and not an empty run', () => {
-  expect(() => filesOfShard('e2e', '5')).toThrow('There is no shard "5"');
+  expect(() => filesOfShard('e2e', '9')).toThrow('There is no shard "9"');
 });
 
 test('the GitHub workflow runs every shard', () => {
