@@ -1,4 +1,5 @@
 /** Leadership and readiness under faults that last (ADR 35). All times are virtual. */
+import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { expect, test, vi } from 'vitest';
 import { endureFault, LASTING_FAULTS } from '../src/lasting-faults.js';
@@ -57,6 +58,31 @@ test('given an idle leader without a majority, then it steps down and is not rea
     ?.bus.topology()
     ?.brokers.map(({ partitions }) => partitions[0].health);
   expect(replicas).toEqual(['UNHEALTHY', 'UNHEALTHY', 'UNHEALTHY']);
+});
+
+test('given a stalled leader with an unconfirmed append, then it stays unhealthy while it steps down', async () => {
+  const { brokers, pass, leaders } = await givenCluster([]);
+  const [leaderId] = leaders();
+  const { bus } = brokers.broker(leaderId);
+  const healthOfLeader = () =>
+    bus
+      .topology()
+      .brokers.flatMap(({ partitions }) => partitions)
+      .filter(({ partitionId, leader }) => partitionId === 1 && leader)
+      .map(({ health }) => health);
+  brokers.streams[0].elect(100_000);
+  const value = VALUE_TYPES.SIGNAL.value.create({ signalName: 'any' });
+  const signal = { valueType: 'SIGNAL', intent: 'BROADCAST', key: NO_KEY, value };
+  void bus.send({ ...signal, partitionId: 1, authorizedTenants: ['<default>'] }, 60_000);
+  await pass(8_000);
+
+  const seen = new Set<string>();
+  for (let step = 0; step < 60; step++) {
+    seen.add(healthOfLeader().join() || 'no leader');
+    await pass(250);
+  }
+
+  expect([...seen]).toEqual(['UNHEALTHY', 'no leader']);
 });
 
 test('given one lost partition, then a standalone gateway stays ready for the other, and names the lost one', async () => {

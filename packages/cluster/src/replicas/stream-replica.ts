@@ -69,6 +69,8 @@ export class StreamReplica implements Replica {
   /** Compacts the log; set only while this replica leads. */
   #compaction: LogCompaction | undefined;
   #logMonitor: LeaderLogMonitor | undefined;
+  /** The monitor's last verdict, which holds while the leader waits for its last appends before it steps down. */
+  #wasLogStalled = false;
   #following: PartitionFollower | undefined;
   /** The position at which this replica began to step down. Gateways need a position to tag what they still send to it. */
   #lastLedPosition: number | undefined;
@@ -201,7 +203,7 @@ export class StreamReplica implements Replica {
   /** Whether the log does not respond, the disk is full, or the state is missing or damaged. */
   get isHeldUp(): boolean {
     return (
-      this.#logMonitor?.isStalled === true ||
+      (this.#logMonitor?.isStalled ?? (this.#wasLogStalled && this.#role.role === 'leader')) ||
       this.#options.membership.isIneligible ||
       this.#state.isMissing ||
       this.checkpoints.isDamaged === true
@@ -373,6 +375,7 @@ export class StreamReplica implements Replica {
 
   #leads(partition: Partition | undefined): void {
     this.#logMonitor?.stop();
+    this.#wasLogStalled = this.#logMonitor?.isStalled ?? this.#wasLogStalled;
     this.#logMonitor = undefined;
     this.#lastLedPosition = this.#options.processing.leader?.confirmedPosition ?? this.#lastLedPosition;
     this.#options.processing.setLeader(partition);
