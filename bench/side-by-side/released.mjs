@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-export const LATEST_RELEASE = 'f17583a4';
+export const LATEST_RELEASE = '8b978b10';
 const root = fileURLToPath(new URL('../../', import.meta.url));
 
 function run(command, args, options) {

@@ -145,7 +145,7 @@ async function expectRefusalBesideOldBroker(cluster: RunningCluster, nodeId: num
   await askServer(join(cluster.directory, '0', 'nats'), async (connection) => {
     const timer = setInterval(() => connection.publish('grevy.zeebe-cluster.beat', heartbeat), 10);
     await expect(cluster.startBroker(nodeId).finally(() => clearInterval(timer))).rejects.toThrow(
-      'can start only from 1.7.0',
+      'can start only from 2.0.0',
     );
   });
   expect(await filesOutsideNats(data)).toEqual(before);
