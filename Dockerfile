@@ -5,7 +5,7 @@
 # can be mounted at the same paths as in either of them.
 
 ARG NODE_IMAGE=docker.io/library/node:26-bookworm-slim
-ARG NATS_IMAGE=docker.io/library/nats:2.15.3
+ARG NATS_IMAGE=docker.io/library/nats:2.15.4
 
 FROM ${NATS_IMAGE} AS nats
 

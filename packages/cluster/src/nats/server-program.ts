@@ -14,7 +14,7 @@ const OLDEST = [2, 15, 0] as const;
 /** The version of `nats-server` whose files Grevy can read. NATS may use a different file format in any other version. */
 export const TESTED_MINOR_VERSION = '2.15';
 /** The version that `grevy nats install` and `grevy demo --cluster` fetch. The image and CI have the same one. */
-export const PINNED_VERSION = `${TESTED_MINOR_VERSION}.3`;
+export const PINNED_VERSION = `${TESTED_MINOR_VERSION}.4`;
 const WHERE_TO_GET = `Run "grevy nats install" to fetch it, or put ${TESTED_MINOR_VERSION}.x on the PATH, or set GREVY_NATS_SERVER to its path.`;
 const VERSION_TIMEOUT_MS = 10_000;
 
