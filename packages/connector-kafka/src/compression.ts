@@ -1,7 +1,6 @@
 /** Reads the batches that producers have compressed. The library knows only gzip, and sets no limit for it (ADR 210). */
 import { promisify } from 'node:util';
-import { createUnzip, gzip } from 'node:zlib';
-import { Decompress } from 'fzstd';
+import { createUnzip, createZstdDecompress, gzip } from 'node:zlib';
 import kafkajs from 'kafkajs';
 import { MAX_KAFKA_BATCH_BYTES } from './limits.js';
 
@@ -34,11 +33,14 @@ function checkSize(bytes: number): void {
     throw new Error(`A batch has more than ${MAX_KAFKA_BATCH_BYTES} bytes (MAX_KAFKA_BATCH_BYTES)`);
 }
 
-export async function decompressGzip(compressed: Buffer): Promise<Buffer> {
+async function batchOf(pieces: AsyncIterable<Buffer>): Promise<Buffer> {
   const batch = new Batch();
-  const pieces: AsyncIterable<Buffer> = createUnzip().end(compressed);
   for await (const piece of pieces) batch.add(piece);
   return batch.content;
+}
+
+export function decompressGzip(compressed: Buffer): Promise<Buffer> {
+  return batchOf(createUnzip().end(compressed));
 }
 
 /**
@@ -76,10 +78,8 @@ export async function decompressLz4(compressed: Buffer): Promise<Buffer> {
   return new Batch().add(await decompressFrame(compressed)).content;
 }
 
-export function decompressZstd(compressed: Buffer): Buffer {
-  const batch = new Batch();
-  new Decompress((piece) => void batch.add(piece)).push(compressed, true);
-  return batch.content;
+export function decompressZstd(compressed: Buffer): Promise<Buffer> {
+  return batchOf(createZstdDecompress().end(compressed));
 }
 
 /**

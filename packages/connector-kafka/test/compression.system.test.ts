@@ -21,7 +21,7 @@ it.each([
   ['LZ4', decompressLz4, compressFrameSync(TEXT)],
   [
     'Zstandard',
-    async (bytes) => decompressZstd(bytes),
+    decompressZstd,
     Buffer.from('28b52ffd607016750000306f726465722001006797be1401', 'hex'),
   ],
 ])(
