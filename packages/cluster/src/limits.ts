@@ -274,15 +274,6 @@ export const CHANNEL_SILENCE_MS = 10_000;
 /** Pause before the next attempt to reach a process that did not answer but is not known to be gone. */
 export const RECONNECT_MS = 100;
 
-/** How long the responses of a former leader are awaited after its successor is known. */
-export const LAST_ANSWERS_MS = 500;
-
-/**
- * How much longer a gateway waits for responses from a former leader if that leader has stepped down gracefully. Such a leader
- * answers every request, but may be busy with its last checkpoint.
- */
-export const TRANSFER_ANSWERS_MS = 10_000;
-
 /** A broker's response is split into pieces of this size. */
 export const ANSWER_PIECE_BYTES = 1024 * 1024;
 

@@ -13,7 +13,6 @@ import {
 import {
   DEFAULT_TENANT_ID,
   EMPTY_COMMAND_VALUE,
-  FEATURE_LEVELS,
   LATEST_FEATURE_LEVEL,
   NO_KEY,
   PREVIOUS_RELEASE,
@@ -124,11 +123,7 @@ export class CommandExchange {
       // The sender has written this command, which proves that the cluster has reached the command's feature level.
       if (level < LATEST_FEATURE_LEVEL) level = Math.max(level, requiredFeatureLevel(command));
     }
-    if (tag !== undefined) {
-      attachment = { ...attachment, requests: [tag] };
-      // A gateway tags a request only after it has found that every broker can read tags.
-      level = Math.max(level, FEATURE_LEVELS.GREVY_2_0);
-    }
+    if (tag !== undefined) attachment = { ...attachment, requests: [tag] };
     if (level > featureLevel.current) attachment = { ...attachment, featureLevel: level };
     for (const { partitionId, sender } of this.#peers) {
       if (sender.settledIndex === outbox.queueOf(partitionId).firstIndex) continue;

@@ -44,7 +44,7 @@ export class TaggedRequests {
    * @param newRequestId returns an unused request ID
    */
   constructor(
-    private readonly engine: Engine,
+    engine: Engine,
     private readonly newRequestId: () => RequestId,
   ) {
     for (const [, row] of engine.state.awaitedRequests.table.entries()) {
@@ -105,8 +105,7 @@ export class TaggedRequests {
     for (const task of postCommitTasks) {
       if (task.kind !== 'push-job' || task.push.gatewayId === undefined) continue;
       const { gatewayId, key, job } = task.push;
-      if (this.engine.state.featureLevel.has('GREVY_2_0'))
-        pushes.push({ gatewayId, key, deadline: job.deadline });
+      pushes.push({ gatewayId, key, deadline: job.deadline });
     }
     return pushes;
   }

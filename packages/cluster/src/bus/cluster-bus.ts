@@ -4,7 +4,7 @@
  * Invariants:
  *  1. A command names an epoch, and only the leader of that epoch takes it.
  *  2. A request whose response is lost gets it from the next leader (open-requests.ts), and no job is lost on its way here
- *     (lost-jobs.ts). Until the cluster has feature level 13, such a request ends as OUTCOME_UNKNOWN soon after the failover.
+ *     (lost-jobs.ts). A single broker has no next leader, so there such a request ends as OUTCOME_UNKNOWN.
  *  3. Every job stream is open at every reachable broker, and so is every subscription.
  *  4. No broker is sent a command that it cannot read: it would lose the whole packet, with the commands of others in it.
  */
@@ -15,7 +15,6 @@ import {
   type CommandOutcome,
   type CommandRequest,
   type CommandTarget,
-  FEATURE_LEVELS,
   type JobStreamHandle,
   type JobStreamSpec,
   LATEST_FEATURE_LEVEL,
@@ -23,13 +22,12 @@ import {
   requiredFeatureLevel,
   type Respond,
   type Runtime,
-  type Timer,
   upgradeNotFinished,
   type ValueType,
 } from '@grevy/protocol';
 import type { ClusteredBroker } from '@grevy/broker';
 import { sendWithin } from '@grevy/runtime';
-import { LAST_ANSWERS_MS, RECONNECT_MS, TRANSFER_ANSWERS_MS } from '../limits.js';
+import { RECONNECT_MS } from '../limits.js';
 import type { ClusterView, PartitionLeader } from './cluster-view.js';
 import { LostJobs } from './lost-jobs.js';
 import type { MemberChannel } from './member-channel.js';
@@ -71,13 +69,10 @@ export class ClusterBus implements Bus, CommandTarget {
   readonly #streams = new Set<JobStream>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();
   readonly #reconnectListeners = new Set<(partitionId: number) => void>();
-  /** The last known leader of each partition. */
-  readonly #leaders = new Map<number, PartitionLeader>();
-  readonly #timers = new Set<Timer>();
+  /** The epoch of each partition's last known leader. */
+  readonly #epochs = new Map<number, number>();
   readonly #stopWatching: () => void;
   #own: ClusteredBroker['bus'] | undefined;
-  /** Whether the log names the gateway of each pushed job, which it does once the cluster has feature level 13. */
-  #logsPushes = false;
   #hasStreamed = false;
   #isClosed = false;
 
@@ -85,11 +80,7 @@ export class ClusterBus implements Bus, CommandTarget {
     const { runtime, view } = options;
     this.#requests = new OpenRequests({
       runtime,
-      inquiryRoute: (partitionId) => {
-        const leader = view.leaders.get(partitionId);
-        const readsInquiries = leader && view.featureLevelOf(leader.nodeId) >= FEATURE_LEVELS.GREVY_2_0;
-        return readsInquiries === true ? this.#routeTo(partitionId, leader) : undefined;
-      },
+      inquiryRoute: (partitionId) => this.#routeTo(partitionId, view.leaders.get(partitionId)),
       activationLost: (inquiry) => void this.#lostJobs.activationLost(inquiry),
     });
     const { gatewayId } = this.#requests;
@@ -181,7 +172,6 @@ export class ClusterBus implements Bus, CommandTarget {
     this.#stopWatching();
     this.#lostJobs.close();
     this.#requests.close();
-    for (const timer of this.#timers) timer.cancel();
     for (const { channel } of [...this.#peers.values()]) channel.close();
   }
 
@@ -189,71 +179,25 @@ export class ClusterBus implements Bus, CommandTarget {
     if (leader === undefined) return undefined;
     const { view, nodeId } = this.options;
     const target = leader.nodeId === nodeId ? this.#own : this.#peers.get(leader.nodeId)?.client;
-    // Only a log of feature level 13 can store tags.
-    const position =
-      view.topology?.lowerFeatureLevel === undefined
-        ? view.positionAt(leader.nodeId, partitionId)
-        : undefined;
+    const position = view.positionAt(leader.nodeId, partitionId);
     return target && { target, epoch: epochOf(leader), position };
   }
 
   #update(): void {
     const { view, nodeId } = this.options;
     const { members, leaders } = view;
-    this.#noteUpgrade();
     for (const [peerId, { member, channel }] of [...this.#peers]) {
       if (members.get(peerId) !== member) channel.close();
     }
     for (const [peerId, member] of members) {
       if (peerId !== nodeId && !this.#peers.has(peerId)) this.#connect(peerId, member);
     }
-    for (const [partitionId, leader] of leaders) {
-      const former = this.#leaders.get(partitionId);
-      const { epoch } = leader;
-      if (former?.epoch === epoch) continue;
-      this.#leaders.set(partitionId, leader);
-      if (former !== undefined) this.#awaitLastAnswers(partitionId, former, epoch);
+    for (const [partitionId, { epoch }] of leaders) {
+      if (this.#epochs.get(partitionId) === epoch) continue;
+      this.#epochs.set(partitionId, epoch);
+      this.#requests.leaderIs(partitionId, epoch);
       this.#reconnected(partitionId);
     }
-  }
-
-  /** Once the leaders log their pushes, the streams are opened anew with this gateway's ID. */
-  #noteUpgrade(): void {
-    const { topology, leaders } = this.options.view;
-    const isReplicated = [...leaders.values()].some((leader) => epochOf(leader) !== undefined);
-    if (this.#logsPushes || !isReplicated || topology?.lowerFeatureLevel !== undefined) return;
-    this.#logsPushes = true;
-    for (const stream of this.#streams) {
-      for (const [target, handle] of stream.handles) {
-        this.#openAt(target, stream);
-        handle.close();
-      }
-    }
-  }
-
-  /**
-   * Turns from a former leader to the new one. Requests without a tag cannot be inquired about, so they wait a while before they
-   * fail: the new leader's heartbeat can overtake the former leader's last responses.
-   */
-  #awaitLastAnswers(partitionId: number, former: PartitionLeader, epoch: number): void {
-    // Probe the former leader. If its process has exited, the probe closes the channel, and the pending requests to it fail
-    // without further waiting.
-    this.#peers.get(former.nodeId)?.channel.signOfLife();
-    this.#requests.leaderIs(partitionId, epoch, 'tagged');
-    const giveUp = () => this.#requests.leaderIs(partitionId, epoch, 'all');
-    this.#after(LAST_ANSWERS_MS, () => {
-      if (this.options.view.isTransferred(partitionId, former.epoch))
-        this.#after(TRANSFER_ANSWERS_MS, giveUp);
-      else giveUp();
-    });
-  }
-
-  #after(delayMs: number, action: () => void): void {
-    const timer = this.options.runtime.after(delayMs, () => {
-      this.#timers.delete(timer);
-      action();
-    });
-    this.#timers.add(timer);
   }
 
   #connect(nodeId: number, member: string): void {
@@ -282,7 +226,7 @@ export class ClusterBus implements Bus, CommandTarget {
 
   #openAt(broker: StreamTarget, { spec, push, handles }: JobStream): void {
     const handle =
-      this.#logsPushes && spec.isPollSubscription !== true
+      spec.isPollSubscription !== true
         ? broker.openJobStream({ ...spec, gatewayId: this.#requests.gatewayId }, (job) =>
             this.#lostJobs.pushed(job, push),
           )
@@ -293,8 +237,7 @@ export class ClusterBus implements Bus, CommandTarget {
   #reconnected(partitionId: number): void {
     this.#requests.retry();
     const position = this.options.view.earlierPosition(partitionId);
-    if (this.#logsPushes && this.#hasStreamed && position !== undefined)
-      void this.#lostJobs.pushesLost(partitionId, position);
+    if (this.#hasStreamed && position !== undefined) void this.#lostJobs.pushesLost(partitionId, position);
     for (const listener of this.#reconnectListeners) listener(partitionId);
   }
 

@@ -37,8 +37,6 @@ export class ClusterView {
   readonly #listeners = new Set<() => void>();
   readonly #unsubscribe: () => void;
   #leaders: ReadonlyMap<number, PartitionLeader> = new Map();
-  /** For each partition, the last epoch whose leader stepped down gracefully, after writing all its commands to the log. */
-  readonly #transferredEpochs = new Map<number, number>();
   /** For each partition, the positions in the last heartbeats of its leaders, oldest first. */
   readonly #recentPositions = new Map<number, readonly number[]>();
   #topology: ClusterTopology | undefined;
@@ -78,14 +76,6 @@ export class ClusterView {
     return this.#leaders;
   }
 
-  /**
-   * Whether the leader of an epoch has stepped down gracefully. Such a leader has written all its commands to the log, so no
-   * request to it has an unknown outcome.
-   */
-  isTransferred(partitionId: number, epoch: number): boolean {
-    return epoch <= (this.#transferredEpochs.get(partitionId) ?? -1);
-  }
-
   /** See `PartitionHeartbeat.position`. */
   positionAt(nodeId: number, partitionId: number): number | undefined {
     return this.#nodes.get(nodeId)?.heartbeat.partitions.find((each) => each.partitionId === partitionId)
@@ -116,13 +106,10 @@ export class ClusterView {
   #heard(heartbeat: NodeHeartbeat): void {
     const { nodeId } = heartbeat;
     const heardMs = this.runtime.monotonicMs();
-    for (const { partitionId, epoch, finalEntry, position } of heartbeat.partitions) {
-      if (position !== undefined) {
-        const recent = this.#recentPositions.get(partitionId) ?? [];
-        this.#recentPositions.set(partitionId, [...recent, position].slice(-LOST_PUSHES_HEARTBEATS));
-      }
-      if (finalEntry !== undefined && !this.isTransferred(partitionId, epoch))
-        this.#transferredEpochs.set(partitionId, epoch);
+    for (const { partitionId, position } of heartbeat.partitions) {
+      if (position === undefined) continue;
+      const recent = this.#recentPositions.get(partitionId) ?? [];
+      this.#recentPositions.set(partitionId, [...recent, position].slice(-LOST_PUSHES_HEARTBEATS));
     }
     const hasNewLevel = this.#featureLevel.heard(heartbeat);
     const node = this.#nodes.get(nodeId);

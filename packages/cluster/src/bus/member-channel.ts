@@ -87,7 +87,7 @@ export class MemberChannel implements Channel {
    * reports in each heartbeat how many frames it has received and sent. If the other side has received fewer, it closes the
    * channel. If it has sent more, it replies with its own count, and the opening side closes the channel.
    * @param count the other side's frame count; undefined if the frame is truncated
-   * @param sent the frames that the opening side has sent. A reply lacks this count, and so does a heartbeat of Grevy 1.7.
+   * @param sent the frames that the opening side has sent. A reply lacks this count.
    */
   #compareCounts(count: number | undefined, sent = 0): void {
     if (count === undefined) return;

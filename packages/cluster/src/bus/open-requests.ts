@@ -25,13 +25,13 @@ export interface Route {
   readonly target: CommandTarget;
   /** The leader's epoch; undefined for a single broker, which has no epochs. */
   readonly epoch: number | undefined;
-  /** A position that the leader's log has reached; undefined if the leader cannot log tags yet. */
+  /** A position that the leader's log has reached; undefined for a single broker, whose requests need no tags. */
   readonly position: number | undefined;
 }
 
 export interface OpenRequestsOptions {
   readonly runtime: Runtime;
-  /** Returns the route to a leader that can read an inquiry, if the partition has one. */
+  /** Returns the route to the partition's leader, if it has one. */
   readonly inquiryRoute: (partitionId: number) => Route | undefined;
   /** Takes over an activation whose response is lost, as an inquiry. Its poll goes on with the other partitions meanwhile. */
   readonly activationLost: (inquiry: CommandRequest) => void;
@@ -97,15 +97,11 @@ export class OpenRequests {
     open.attempt?.target.forget(open.attempt.id);
   }
 
-  /**
-   * Gives up on the responses of the leaders before an epoch.
-   * @param which `tagged` spares the requests without a tag, for which a late response is the only hope
-   */
-  leaderIs(partitionId: number, epoch: number, which: 'tagged' | 'all'): void {
+  /** Gives up on the responses of the leaders before an epoch. */
+  leaderIs(partitionId: number, epoch: number): void {
     for (const [, open] of this.#open.entries()) {
       const { attempt, request } = open;
       if (request.partitionId !== partitionId || (attempt?.epoch ?? epoch) >= epoch) continue;
-      if (which === 'tagged' && request.tag === undefined && request.intent !== 'QUERY') continue;
       attempt?.target.forget(attempt.id);
       this.#ended(open, leaderLost(partitionId));
     }

@@ -26,7 +26,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly epoch: number;
   /** The last entry of the log that the replica has read or written. */
   readonly entry: number;
-  /** The last durable position of a leader's log, after which its gateways' next requests lie (ADR 120). Leaders of 1.7.0 do not announce it. */
+  /** The last durable position of a leader's log, after which its gateways' next requests lie (ADR 120). */
   readonly position?: number | undefined;
   /** The broker that is to lead next; a leader that steps down names it. */
   readonly successor?: number;
@@ -46,7 +46,7 @@ export interface PartitionHeartbeat extends Pauses {
   readonly isCaughtUp?: boolean;
   /** Set only while a change of the cluster adds or removes this replica. */
   readonly change?: 'JOINING' | 'LEAVING';
-  /** The feature level that a leader's partition has stored. Leaders of 1.7.0 do not announce it. */
+  /** The feature level that a leader's partition has stored. */
   readonly featureLevel?: number | undefined;
   /** The snapshot that a follower is downloading, or that a leader is uploading. */
   readonly transfer?: TransferProgress | undefined;
