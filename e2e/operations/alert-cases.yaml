@@ -400,13 +400,10 @@ tests:
         values: _x7 0x843
       - series: grevy_server_ready{job="unscheduled", instance="a"}
         values: 1x4 stale
-      # A broker of 1.6 has no metric for its readiness.
-      - series: grevy_cluster_configuration_version{job="older", instance="a"}
+      - series: grevy_server_ready{job="unreachable", instance="a"}
         values: 1x4 stale
-      - series: up{job="older", instance="a"}
+      - series: up{job="unreachable", instance="a"}
         values: 1x4 0x845
-      - series: grevy_cluster_configuration_version{job="older and healthy", instance="a"}
-        values: 1x850
       # This one has a single broker that restarts, and is later removed on purpose.
       - series: grevy_server_ready{job="removed", instance="a"}
         values: 1x4 0 1x20 stale
@@ -423,7 +420,7 @@ tests:
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
           - exp_labels: { severity: critical, job: unscheduled }
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
-          - exp_labels: { severity: critical, job: older }
+          - exp_labels: { severity: critical, job: unreachable }
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
       - alertname: GrevyClusterDown
         eval_time: 32m
@@ -432,13 +429,13 @@ tests:
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
           - exp_labels: { severity: critical, job: unscheduled }
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
-          - exp_labels: { severity: critical, job: older }
+          - exp_labels: { severity: critical, job: unreachable }
             exp_annotations: { summary: No broker or gateway of the cluster is ready. }
       - { alertname: GrevyClusterDown, eval_time: 28h, exp_alerts: *total-outages }
       - alertname: GrevyServerDown
         eval_time: 28h
         exp_alerts:
-          - exp_labels: { severity: critical, job: older, instance: a }
+          - exp_labels: { severity: critical, job: unreachable, instance: a }
             exp_annotations: { summary: a cannot be scraped. }
       - { alertname: GrevyServerNotReady, eval_time: 14m }
       - alertname: GrevyServerNotReady

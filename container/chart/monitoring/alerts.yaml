@@ -5,16 +5,13 @@ groups:
     rules:
       # An outage may leave no series at all: pods that crash get new addresses, and pods that are not scheduled have no target.
       # So this rule remembers each cluster, at first by its last metrics and then by the alert's own series, which never expires.
-      # Brokers before 1.7 lack grevy_server_ready, and count as ready while they serve metrics.
       # A restored copy is meant to be removed, so it is left out for longer than that memory lasts, unless it has been released.
       # Nor does a ready copy hide the outage of a cluster with the same labels.
       - alert: GrevyClusterDown
         expr: >-
           count by (namespace, job) (last_over_time(grevy_server_ready[1h]) or
-          last_over_time(grevy_cluster_configuration_version[1h]) or
           last_over_time(ALERTS{alertname="GrevyClusterDown"}[1d])) unless on (namespace, job)
-          ((grevy_server_ready == 1 or (grevy_cluster_configuration_version unless on (namespace, job, instance)
-          grevy_server_ready)) unless on (namespace, job, instance) grevy_restored_copy == 1) unless on (namespace, job)
+          (grevy_server_ready == 1 unless on (namespace, job, instance) grevy_restored_copy == 1) unless on (namespace, job)
           grevy_cluster_removed unless on (namespace, job)
           (last_over_time(grevy_restored_copy[25h]) == 1 unless on (namespace, job)
           last_over_time(grevy_restored_copy[2d]) == 0)
@@ -25,7 +22,7 @@ groups:
       # This rule needs no memory, so it also works for a Prometheus that has lost its data, or has never seen the cluster.
       - alert: GrevyNoMetrics
         expr: >-
-          absent(grevy_server_ready or grevy_cluster_configuration_version) unless on ()
+          absent(grevy_server_ready) unless on ()
           ALERTS{alertname="GrevyClusterDown"}
         for: 5m
         labels: { severity: critical }
@@ -33,8 +30,7 @@ groups:
           summary: 'Prometheus gets no metrics from any broker or gateway.'
       - alert: GrevyServerDown
         expr: >-
-          up == 0 and on (job, instance) (last_over_time(grevy_cluster_configuration_version[1d]) or
-          last_over_time(grevy_nats_up[1d]) or last_over_time(grevy_server_ready[1d]) or
+          up == 0 and on (job, instance) (last_over_time(grevy_server_ready[1d]) or
           last_over_time(ALERTS{alertname="GrevyServerDown"}[1d])) unless on (job, instance)
           last_over_time(grevy_restored_copy[25h]) == 1
         for: 5m

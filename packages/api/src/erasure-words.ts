@@ -32,9 +32,12 @@ export function formatRemains(preview: ErasurePreview, counted: Counted): readon
 
 /**
  * Describes the instances that are not erased although they have copies of the erased data. They have those copies because a
- * restart links them to an erased instance. A server before 1.7 does not report them.
+ * restart links them to an erased instance.
  */
-export function formatLinked({ linked = [] }: Partial<ErasurePreview>, counted: Counted): readonly string[] {
+export function formatLinked(
+  { linked }: Pick<ErasurePreview, 'linked'>,
+  counted: Counted,
+): readonly string[] {
   if (linked.length === 0) return [];
   const keysOf = (instances: typeof linked) => instances.map((each) => each.processInstanceKey).join();
   const running = keysOf(linked.filter(({ isRunning }) => isRunning));

@@ -38,7 +38,6 @@ export interface LocalBusOptions {
 }
 
 export class LocalBus implements Bus, CommandTarget {
-  readonly offersJobs = true;
   readonly #partitions = new Map<number, PartitionPort>();
   readonly #topologyListeners = new Set<() => void>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();

@@ -1,7 +1,7 @@
 /**
  * Starts process instances with an idempotency key (ADR 120).
  *
- * Invariant: such a start is sent only after the server has confirmed that it supports the keys. An older server would ignore the
+ * Invariant: such a start is sent only after the server has confirmed that it supports the keys. Zeebe would ignore the
  * header, and each retry would start another instance. Checking after a failure would be too late, because the server may have
  * been upgraded meanwhile.
  */

@@ -138,9 +138,6 @@ export const MAX_READING_PAUSE_MS = 250;
 export const MAX_PUSH_WAIT_MS = 500;
 export const MAX_PUSH_WAIT_SHARE = 0.1;
 
-/** A pushed job that has reached no client is left to time out if less than both of these remain of its lease. */
-export const YIELD_MARGIN = { maxMs: 30_000, leaseShare: 0.5 } as const;
-
 /** The largest request that ends a poll or a job stream, in bytes. It has only the ID of that call. */
 export const MAX_END_CALL_REQUEST_BYTES = 128;
 
@@ -538,7 +535,7 @@ export const MAX_JOBS_WITHOUT_SECRETS = 200_000;
 
 /**
  * The minimum length of the secrets that a fallback masks in a worker's result or error. The fallback masks all of the tenant's
- * secrets. It applies if the gateway cannot learn which secrets the job had, because the partition's leader is older than 1.5.
+ * secrets. It applies if the partition does not know the job, and so cannot say which secrets the job had.
  */
 export const MIN_MASKED_TENANT_SECRET_LENGTH = 12;
 

@@ -12,7 +12,6 @@ import { type GatewayObserver, requestTypeOf } from './observer.js';
 
 export function observedBus(bus: Bus, observer: GatewayObserver, runtime: Runtime): Bus {
   return {
-    offersJobs: bus.offersJobs,
     topology: () => bus.topology(),
     onTopologyChange: (listener) => bus.onTopologyChange(listener),
     onJobsAvailable: (listener) => bus.onJobsAvailable(listener),

@@ -22,7 +22,6 @@ import { sendWithin } from '@grevy/runtime';
 type JobsAvailableListener = (jobType: string, partitionId: number) => void;
 
 export class RemoteBus implements Bus {
-  readonly offersJobs = true;
   readonly #broker: BusClient;
   readonly #topologyListeners = new Set<() => void>();
   readonly #jobsAvailableListeners = new Set<JobsAvailableListener>();

@@ -171,27 +171,21 @@ describe('StreamActivatedJobs', () => {
     line.close();
   });
 
-  test.each([
-    [200_000, false],
-    [280_000, true],
-  ])(
-    'a job that its client has not received after %i of 300,000 ms is left to time out: %s',
-    async (ms, isLeft) => {
-      const runtime = new VirtualRuntime();
-      const { address, bus, gateway } = await givenGateway({ runtime });
-      const client = new GatewayClient(address);
-      const stream = client.open('StreamActivatedJobs', { ...STREAM, timeout: '300000' });
-      await until(() => gateway.load.openJobStreams === 1);
-      stream.stream.pause();
-      const held = [...bus.jobStreams][0]?.push(pushed(1, `{"a":"${'x'.repeat(1_000_000)}"}`));
-      runtime.advance(ms);
+  test('a job that its client has not received is yielded, also at the end of its lease', async () => {
+    const runtime = new VirtualRuntime();
+    const { address, bus, gateway } = await givenGateway({ runtime });
+    const client = new GatewayClient(address);
+    const stream = client.open('StreamActivatedJobs', { ...STREAM, timeout: '300000' });
+    await until(() => gateway.load.openJobStreams === 1);
+    stream.stream.pause();
+    const held = [...bus.jobStreams][0]?.push(pushed(1, `{"a":"${'x'.repeat(1_000_000)}"}`));
+    runtime.advance(299_000);
 
-      stream.stream.cancel();
+    stream.stream.cancel();
 
-      expect(await held).toBe(isLeft);
-      client.raw.close();
-    },
-  );
+    expect(await held).toBe(false);
+    client.raw.close();
+  });
 
   test('jobs that cross the cancellation of their stream were not taken', { tags: 'long' }, async () => {
     const { line, client, stream, push } = await givenOneJobOverLine();

@@ -59,7 +59,7 @@ describe('the subscription of waiting polls', () => {
   async function givenSubscribed(workers: readonly string[]) {
     const started = await given();
     const { bus, client, gateway } = started;
-    Object.assign(bus, { offersJobs: true, hasJobs: () => false });
+    Object.assign(bus, { hasJobs: () => false });
     const streams = [];
     for (const worker of workers) {
       streams.push(client.open('ActivateJobs', { ...WAIT, worker }));

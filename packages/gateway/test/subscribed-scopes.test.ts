@@ -6,7 +6,7 @@ import { SUBSCRIPTION_LINGER_MS } from '../src/limits.js';
 
 it('keeps a subscription for a poll that begins to wait while it lingers, and closes it after that poll', () => {
   const [runtime, close, hasPolls] = [new ManualClock(), vi.fn(), vi.fn(() => true)];
-  const bus = { offersJobs: true, openJobStream: vi.fn(() => ({ close })) };
+  const bus = { openJobStream: vi.fn(() => ({ close })) };
   const scopes = new SubscribedScopes(bus, runtime, { hasPolls });
   const poll = { jobType: 'work', tenantIds: ['<default>'] };
 

@@ -22,10 +22,7 @@ export interface Query {
    * is full if counting would read the whole history, and it does not continue counting in the background.
    */
   readonly isTotalOptional?: true;
-  /**
-   * Limits the search to this many of the newest rows, if the entity defines `newestFirst`. A broker of version 1.6 ignores the
-   * limit.
-   */
+  /** Limits the search to this many of the newest rows, if the entity defines `newestFirst`. */
   readonly searchDepth?: number | undefined;
   /**
    * A hint that the caller needs only the rows of the process instances that this other search finds. A read model may ignore the

@@ -73,13 +73,6 @@ it('asks each partition once for a whole list, and not at all without an inciden
   expect(asked.filter((name) => name === 'incident-causes')).toHaveLength(3);
 });
 
-it('counts the incidents of an older broker, whose own instances keep its count', async () => {
-  const older = {
-    ask: async (name, ...rest) => (await shards[2].ask(name, ...rest)).map(({ askedKeys: _, ...row }) => row),
-  };
-  expect(countsOf(await firstReasons(mergedOf([shards[0], shards[1], older])))).toEqual([3, 3, 1, 1, 1]);
-});
-
 it('keeps the count of the own partition while another one is down', async () => {
   const merged = mergedOf([shards[0], shards[1], { ask: () => Promise.reject(new Error('down')) }]);
   const reasons = await merged.ask(

@@ -1,5 +1,5 @@
 /**
- * A workload of long polls for jobs, at two current gateways and one of release 1.6.0 (ADR 28). The polls differ in tenants,
+ * A workload of long polls for jobs, at three gateways (ADR 28). The polls differ in tenants,
  * permissions and capacity, and some disconnect early.
  * Even under faults, a poll must get only permitted jobs, and no more than it asked for. A locked job must reach its poll or be
  * yielded, unless a request has failed.
@@ -54,7 +54,6 @@ const SCOPES: readonly Scope[] = [
 interface Gateway {
   readonly bus: Bus;
   readonly services: GatewayServices;
-  readonly isOfLastRelease: boolean;
 }
 
 interface Poll {
@@ -90,10 +89,9 @@ export class WaitingPolls {
     private readonly process: SimulatedProcess,
     private readonly events: ConfirmedEvents,
   ) {
-    this.#gateways = [...hosts, ...hosts.slice(0, 1)].map(({ bus, process: runtime }, index) => {
-      const isOfLastRelease = index === hosts.length;
-      const { services } = openGateway({ bus: this.#observed(bus, isOfLastRelease), runtime });
-      return { bus, services, isOfLastRelease };
+    this.#gateways = [...hosts, ...hosts.slice(0, 1)].map(({ bus, process: runtime }) => {
+      const { services } = openGateway({ bus: this.#observed(bus), runtime });
+      return { bus, services };
     });
   }
 
@@ -164,7 +162,6 @@ export class WaitingPolls {
     if (taker === undefined) throw new Error(`${job} was locked for a poll that does not wait for it.`);
     if (waiting.find(({ gateway, scope }) => gateway === taker.gateway && scope === taker.scope) !== taker)
       throw new Error(`${job} has passed over an older poll.`);
-    if (waiting.every(({ gateway }) => gateway.isOfLastRelease)) return;
     if (!this.events.shareAppend(created, batch))
       throw new Error(`${job} was not activated in the append that created it.`);
     this.sharedAppends += 1;
@@ -262,13 +259,9 @@ export class WaitingPolls {
     );
   }
 
-  /**
-   * Wraps a bus to record failed requests. To simulate a gateway of release 1.6.0, the wrapper omits `offersJobs`, so that the
-   * gateway learns of new jobs only from jobs-available notifications.
-   */
-  #observed(bus: Bus, isOfLastRelease: boolean): Bus {
+  /** Wraps a bus to record failed requests. */
+  #observed(bus: Bus): Bus {
     return {
-      ...(!isOfLastRelease && { offersJobs: true }),
       topology: () => bus.topology(),
       onTopologyChange: (listener) => bus.onTopologyChange(listener),
       onJobsAvailable: (listener) => bus.onJobsAvailable(listener),

@@ -3,9 +3,9 @@ import { GrevyClient, inProcess } from '@grevy/client';
 import { clusteredGateway } from '@grevy/cluster';
 import { openGateway } from '@grevy/gateway';
 import { decodeRecords, LOG_START } from '@grevy/log';
+import { PREVIOUS_RELEASE } from '@grevy/protocol';
 import { drive, VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
-import { hearingPreviousRelease } from '../src/failovers/previous-release.js';
 import { oneTask } from '../src/simulated-broadcaster.js';
 import { SimulatedBrokers } from '../src/simulated-brokers.js';
 import { SimulatedNetwork } from '../src/simulated-channel.js';
@@ -184,13 +184,26 @@ test('a job whose timeout passes while its completion waits for a leader is not 
     expect(count('JOB TIMED_OUT')).toBe(0);
   }));
 
-test('until the upgrade is finished, the outcome of a lost request is unknown', () =>
+/** Makes a gateway hear the feature level of the previous release in every heartbeat, as it does during a rolling upgrade. */
+function hearingPreviousRelease(channel) {
+  const older = (name, value) => (/featureLevel$/i.test(name) ? PREVIOUS_RELEASE.featureLevel : value);
+  const lowered = (bytes) => Buffer.from(JSON.stringify(JSON.parse(Buffer.from(bytes).toString(), older)));
+  return {
+    ...channel,
+    subscribe: (subject, listener) =>
+      channel.subscribe(subject, (message) =>
+        listener(subject === 'beat' ? { ...message, bytes: lowered(message.bytes) } : message),
+      ),
+  };
+}
+
+test('a lost request gets its response during a rolling upgrade too', () =>
   inCluster(async ({ client, loseResponses, killLeader, takeJob, count }) => {
     loseResponses();
     const started = outcomeOf(client.createProcessInstance(START));
     await takeJob();
     killLeader();
 
-    expect(await started).toMatchObject({ code: 'ABORTED' });
+    expect(await started).toMatchObject({ bpmnProcessId: 'order' });
     expect(count('PROCESS_INSTANCE_CREATION CREATED')).toBe(1);
   }, hearingPreviousRelease));

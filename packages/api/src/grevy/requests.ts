@@ -100,11 +100,8 @@ const requestHistory = object({
 
 export type RequestHistory = Result<typeof requestHistory>;
 
-/**
- * A process instance that the caller has started, with its history. The history is null only during a rolling upgrade from 1.0 to
- * 1.1.
- */
-export const requestWithHistory = object({ ...REQUEST_FIELDS, history: nullable(requestHistory) });
+/** A process instance that the caller has started, with its history. */
+export const requestWithHistory = object({ ...REQUEST_FIELDS, history: requestHistory });
 
 export type RequestWithHistory = Result<typeof requestWithHistory>;
 

@@ -122,10 +122,7 @@ export interface SinceCancellation {
   readonly messages: readonly (Omit<AwaitedMessage, 'correlationKey'> & { readonly isBuffered: boolean })[];
 }
 
-/**
- * An element instance that was active when the cancellation began. A broker of 1.7 reports neither `isRestored`, `timers`,
- * `wasRescheduled` and `jobPriority`, nor the attributes of a task.
- */
+/** An element instance that was active when the cancellation began. */
 export interface CanceledElement {
   readonly key: number;
   /** The key of the enclosing scope, or null for the process. */
@@ -134,12 +131,12 @@ export interface CanceledElement {
   readonly type: BpmnElementType;
   readonly since: number;
   /** Whether a restart has created the element instance, so that its earlier life is in the history of another instance. */
-  readonly isRestored?: boolean;
+  readonly isRestored: boolean;
   readonly variables: SourceVariables;
   /** The element's timers. It is null if a release before 2.0 projected the cancellation. */
   readonly timers: RestoredElement['timers'] | null;
   /** Whether an operator has given one of the element's timers another due date. */
-  readonly wasRescheduled?: boolean;
+  readonly wasRescheduled: boolean;
   /** The priority of the element's own job. */
   readonly jobPriority: number;
   /** The sequence flow of each token that waited at a join. It is null if a release before 1.6 projected the cancellation. */
@@ -148,10 +145,8 @@ export interface CanceledElement {
   readonly wasTerminating: boolean | null;
   readonly jobs: readonly SourceJobs[];
   readonly incident: { readonly errorType: ErrorType; readonly isOfJob: boolean } | null;
-  /** Only gateways of 1.7 read `assignee`. */
   readonly userTask: {
     readonly isCompleted: boolean;
-    readonly assignee: string;
     readonly attributes: UserTaskAttributes;
   } | null;
   readonly called: 'COMPLETED' | 'TERMINATED' | null;

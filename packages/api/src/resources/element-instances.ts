@@ -31,7 +31,7 @@ export const elementInstanceResource = resource(
     incidentKey: { result: nullable(key), filter: key, sort: true },
     startDate: { result: date, filter: dateComparisons, sort: true },
     endDate: { result: nullable(date), filter: dateComparisons, sort: true },
-    /** The enclosing element instance or process instance. The result is a Grevy extension, which a broker of 1.7 omits. */
+    /** The enclosing element instance or process instance. The result is a Grevy extension. */
     elementInstanceScopeKey: { result: key, filter: key },
     rootProcessInstanceKey: { result: nullable(key) },
   },

@@ -19,7 +19,7 @@ export function outageSentences(topology: TopologyResponse): readonly string[] {
   const { brokers, clusterSize, downBrokerIds = [] } = topology;
   if (brokers.length === 0)
     return [`The gateway reaches no broker. Either ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`];
-  // Only the gRPC topology of Grevy 1.7 or later lists the brokers that are down. Without that list, only a count is reported.
+  // Only Grevy's gRPC topology lists the brokers that are down. Without that list, only a count is reported.
   // The missing IDs cannot be deduced, because broker IDs may have gaps after scaling.
   const isUnnamed = downBrokerIds.length === 0 && brokers.length < clusterSize;
   const cutOff = cutOffWarning('The gateway', downBrokerIds.length, brokers.length + downBrokerIds.length);

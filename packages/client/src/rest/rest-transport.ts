@@ -38,7 +38,7 @@ export interface RestResponse {
   readonly contentType: string | undefined;
   /** The header `Date`, which shows the server's clock. */
   readonly date: string | undefined;
-  /** The server's installation id. Only the response to `GET /topology` has it, since Grevy 1.5. */
+  /** The server's installation id. Only the response to `GET /topology` has it. */
   readonly installationId?: string | undefined;
   /** The pause that the server asks for with `Retry-After`. */
   readonly retryAfterMs?: number | undefined;

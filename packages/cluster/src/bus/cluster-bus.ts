@@ -62,7 +62,6 @@ interface JobStream {
 }
 
 export class ClusterBus implements Bus, CommandTarget {
-  readonly offersJobs = true;
   readonly #requests: OpenRequests;
   readonly #lostJobs: LostJobs;
   readonly #peers = new Map<number, Peer>();

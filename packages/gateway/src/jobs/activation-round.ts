@@ -8,7 +8,6 @@ import {
   type Bus,
   type CommandOutcome,
   type CommandRequest,
-  FEATURE_LEVELS,
   NO_KEY,
   VALUE_TYPES,
   type ValueOf,
@@ -125,10 +124,7 @@ export class ActivationRounds {
     while (!poll.client.gone) {
       const skipsLastAttempts = round.holdAlone === undefined;
       const outcome = await this.bus.send(
-        activation(poll.request, partitionId, round.remaining, {
-          lastAttempts: skipsLastAttempts ? 'SKIPPED' : 'ALONE',
-          reportsDrained: (this.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_2_0,
-        }),
+        activation(poll.request, partitionId, round.remaining, skipsLastAttempts ? 'SKIPPED' : 'ALONE'),
         this.settings.requestTimeoutMs,
       );
       if (outcome.kind !== 'accepted') return this.#failedAt(partitionId, round, outcome);
@@ -245,7 +241,7 @@ function activation(
   request: PollRequest,
   partitionId: number,
   maxJobs: number,
-  { lastAttempts, reportsDrained }: Pick<ValueOf<'JOB_BATCH'>, 'lastAttempts' | 'reportsDrained'>,
+  lastAttempts: ValueOf<'JOB_BATCH'>['lastAttempts'],
 ): CommandRequest<'JOB_BATCH'> {
   return {
     partitionId,
@@ -262,7 +258,7 @@ function activation(
       withLease: request.withLease ?? false,
       tenantIds: request.tenantIds,
       lastAttempts,
-      reportsDrained,
+      reportsDrained: true,
       jobKeys: [],
       jobs: [],
     }),

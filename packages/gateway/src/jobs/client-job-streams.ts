@@ -14,7 +14,6 @@ import {
   MAX_PUSH_WAIT_MS,
   MAX_PUSH_WAIT_SHARE,
   MAX_TRACKED_PUSHED_JOBS,
-  YIELD_MARGIN,
 } from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
@@ -96,7 +95,7 @@ export class ClientJobStreams {
     const stopFeeding = this.feeds.add({
       request: { ...request, fetchesBusinessIds: true, maxJobs: 0, waitMs: Infinity },
       streamed,
-      deliver: (job) => this.#deliverPolled(streamed, job, spec.timeoutMs),
+      deliver: (job) => this.#deliverPolled(streamed, job),
     });
     return () => {
       stopFeeding();
@@ -145,8 +144,7 @@ export class ClientJobStreams {
   }
 
   async #push(queue: PushQueue, { key, job }: PushedJob, leaseMs: number): Promise<boolean> {
-    const startMs = this.runtime.monotonicMs();
-    const deadlineMs = startMs + Math.min(MAX_PUSH_WAIT_MS, leaseMs * MAX_PUSH_WAIT_SHARE);
+    const deadlineMs = this.runtime.monotonicMs() + Math.min(MAX_PUSH_WAIT_MS, leaseMs * MAX_PUSH_WAIT_SHARE);
     const activated = activatedJob(key, job);
     const isDelivered = await new Promise<boolean>((resolve) => {
       const assign = (client: StreamedClient | undefined): void => {
@@ -156,26 +154,15 @@ export class ClientJobStreams {
       queue.add({ deadlineMs, assign });
     });
     queue.drain();
-    return this.#isTaken(isDelivered, startMs, leaseMs);
+    this.observer?.jobPushed(isDelivered);
+    return isDelivered;
   }
 
-  async #deliverPolled(
-    client: StreamedClient,
-    { key, job, businessId }: PolledJob,
-    leaseMs: number,
-  ): Promise<boolean> {
-    const startMs = this.runtime.monotonicMs();
+  async #deliverPolled(client: StreamedClient, { key, job, businessId }: PolledJob): Promise<boolean> {
     if (client.unreported !== undefined) this.#unreported.set(key, client.unreported);
-    return this.#isTaken(await client.deliver(activatedJob(key, job, businessId)), startMs, leaseMs);
-  }
-
-  #isTaken(isDelivered: boolean, startMs: number, leaseMs: number): boolean {
-    // A job that reached no worker is normally yielded back to the broker. Late in its lease it is left to time out instead. A
-    // yield could otherwise arrive after the timeout, and take the job away from the worker that has activated it next.
-    const latestMs = leaseMs - Math.min(YIELD_MARGIN.maxMs, leaseMs * YIELD_MARGIN.leaseShare);
-    const isTaken = isDelivered || this.runtime.monotonicMs() - startMs > latestMs;
-    this.observer?.jobPushed(isTaken);
-    return isTaken;
+    const isDelivered = await client.deliver(activatedJob(key, job, businessId));
+    this.observer?.jobPushed(isDelivered);
+    return isDelivered;
   }
 
   #leave(identity: string, client: JobStreamClient): void {

@@ -29,7 +29,7 @@ export class SubscribedScopes {
   ) {}
 
   pollWaits(request: PollRequest): void {
-    if (this.bus.offersJobs !== true || this.#subscriptions.has(scopeIdOf(request))) return;
+    if (this.#subscriptions.has(scopeIdOf(request))) return;
     // The subscription outlives the poll request that opened it. The request's `peer` is dropped, so that the subscription does
     // not keep the client's connection in memory.
     const scope = { ...request, peer: undefined };

@@ -169,7 +169,7 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
 }
 
 function checkWholeInstance(
-  { source: { hasRuntimeInstructions, isMigrated, messageLock }, upgradeObstacle }: RestartFacts,
+  { source: { hasRuntimeInstructions, isMigrated } }: RestartFacts,
   findings: Findings,
 ): void {
   if (hasRuntimeInstructions)
@@ -185,10 +185,4 @@ function checkWholeInstance(
       'The source was migrated. The new instance follows its last version, also where the source had kept a job type, form or event of an earlier one.',
     );
   }
-  if (messageLock !== null && upgradeObstacle !== undefined)
-    findings.refuse(
-      'REJECTED',
-      null,
-      `It cannot hold the correlation key of its start message while ${upgradeObstacle}.`,
-    );
 }

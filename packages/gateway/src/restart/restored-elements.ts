@@ -6,7 +6,7 @@ import { listDifferences } from './element-differences.js';
 import { isOpen, listenersOf, ownJobOf, type Phase, phaseOf } from './element-phase.js';
 import { listOldValues } from './old-values.js';
 import { restoredTaskOf } from './restored-task.js';
-import { hasFiredForGood, knownTimersOf } from './restored-timers.js';
+import { hasFiredForGood } from './restored-timers.js';
 import { SourceRuns } from './scope-tokens.js';
 import type { Cancellation, Step } from './step.js';
 
@@ -73,10 +73,9 @@ function restore(step: Step, rerunKeys: Set<number>): RestoredElement {
       ({ elementId, messageName, correlationKey }) => ({ elementId, messageName, correlationKey }),
     ),
     hasEvaluatedConditions: wasSubscribed && !hasDeferredCondition(step),
-    timers: wasSubscribed ? (knownTimersOf(step) ?? []) : [],
+    timers: wasSubscribed ? (canceled.timers ?? []) : [],
     ...restoredTaskOf(step),
-    ...(step.upgradeObstacle === undefined &&
-      isOpen(ownJobOf(canceled.jobs)) && { keepsJobPriority: true, jobPriority: canceled.jobPriority }),
+    ...(isOpen(ownJobOf(canceled.jobs)) && { keepsJobPriority: true, jobPriority: canceled.jobPriority }),
     completions: isRerun ? [] : completionsOf(step),
   });
   listDifferences(step, restored, wasSubscribed);

@@ -8,18 +8,13 @@ export function restoredTaskOf(step: Step): Partial<Pick<RestoredElement, 'tasks
     canceled,
     element: { id },
     findings,
-    upgradeObstacle,
   } = step;
   if (canceled.userTask === null || canceled.userTask.isCompleted) return {};
   const { attributes: task } = canceled.userTask;
-  if (upgradeObstacle !== undefined) {
-    findings.refuse('REJECTED', id, `The task '${id}' cannot be restored while ${upgradeObstacle}.`);
-    return {};
-  }
   if (task.assignee !== '' || !awaitsFirstAssignment(step))
     return { tasks: [task], keptAttributes: USER_TASK_ATTRIBUTES };
   // The history does not have the assignee that a new task is about to get. The model has it, unless a restart has replaced it.
-  if (canceled.isRestored === true)
+  if (canceled.isRestored)
     findings.refuse(
       'IN_TRANSITION',
       id,

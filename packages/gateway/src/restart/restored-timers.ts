@@ -1,15 +1,9 @@
 /** Decides what becomes of the timers of a canceled element, so that none fires more often than it would have (spec 30 §7.6). */
 import type { CatchEvent, TimerDefinition } from '@grevy/bpmn';
-import type { RestoredElement } from '@grevy/protocol';
 import type { Step } from './step.js';
 
 export function timerOf(event: CatchEvent): TimerDefinition | undefined {
   return event.elementType !== 'RECEIVE_TASK' && event.event.type === 'TIMER' ? event.event.timer : undefined;
-}
-
-/** Returns the timers as they were at the cancellation, or null if the history or the feature level does not have them. */
-export function knownTimersOf({ canceled, upgradeObstacle }: Step): RestoredElement['timers'] | null {
-  return upgradeObstacle === undefined ? canceled.timers : null;
 }
 
 /**
@@ -22,7 +16,7 @@ export function hasFiredForGood(step: Step, event: CatchEvent): boolean {
   if (timer === undefined) return false;
   const keepsWaiting =
     (event.elementType === 'START_EVENT' || event.elementType === 'BOUNDARY_EVENT') && !event.interrupting;
-  const known = knownTimersOf(step);
+  const known = canceled.timers;
   if (known !== null) return keepsWaiting && !known.some(({ elementId }) => elementId === event.id);
 
   // Without its timers, the history still shows when the event was last activated in the scope.
@@ -34,22 +28,13 @@ export function hasFiredForGood(step: Step, event: CatchEvent): boolean {
   if (hasFired && isAlone && timer.kind !== 'cycle') return true;
   const isEndless =
     timer.kind === 'cycle' && timer.expression.kind === 'static' && !/^\s*R\d/.test(timer.expression.text);
-  if (keepsWaiting && !isEndless && (hasFired || isRestored === true || source.isMigrated))
+  if (keepsWaiting && !isEndless && (hasFired || isRestored || source.isMigrated))
     refuse(step, event, 'may have fired already', 'how often it still has to fire');
-  // A broker of 1.7 does not report whether a timer was rescheduled.
-  else if (wasRescheduled ?? true) refuse(step, event, 'may have been rescheduled', 'when it is due');
+  else if (wasRescheduled) refuse(step, event, 'may have been rescheduled', 'when it is due');
   return false;
 }
 
-function refuse(
-  { findings, upgradeObstacle }: Step,
-  { id }: CatchEvent,
-  change: string,
-  state: string,
-): void {
-  const reason =
-    upgradeObstacle === undefined
-      ? `the history of a cancellation before version 2.0 does not show ${state}`
-      : `a restart cannot tell ${state} while ${upgradeObstacle}`;
+function refuse({ findings }: Step, { id }: CatchEvent, change: string, state: string): void {
+  const reason = `the history of a cancellation before version 2.0 does not show ${state}`;
   findings.refuse('INCOMPLETE_HISTORY', id, `The timer '${id}' ${change}, and ${reason}.`);
 }

@@ -17,8 +17,6 @@ export interface RestartFacts {
   readonly linkedKeys: readonly string[];
   /** The relevant changes since the instance was canceled, such as a newer process version. */
   readonly since: readonly SinceCancellation[];
-  /** What keeps the cluster below feature level 13, which it needs to restore timers, tasks, priorities and locks. */
-  readonly upgradeObstacle: string | undefined;
   readonly rerunElementIds: readonly string[];
   readonly acceptLostCompensation: boolean;
 }

@@ -78,7 +78,7 @@ export class ReportMasks {
 
   /**
    * Returns a mask that hides all secrets of the caller's tenants. It is the fallback if the partition's leader cannot say which
-   * secrets the job has, because it is older than 1.5 or does not know the job. Short secrets are skipped, because they could
+   * secrets the job has, because it does not know the job. Short secrets are skipped, because they could
    * match ordinary text by chance.
    */
   async #maskOfTenants({ access }: Caller): Promise<Mask> {

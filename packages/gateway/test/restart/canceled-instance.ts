@@ -62,7 +62,6 @@ export function planOf(lines: string, history = {}, rerunElementIds = [], facts 
     version: 1,
     linkedKeys: [],
     since: [],
-    upgradeObstacle: undefined,
     ...facts,
   });
   const named = ({ kind, elementId }) => (elementId === null ? kind : `${kind} ${elementId}`);

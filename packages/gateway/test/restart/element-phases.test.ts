@@ -1,5 +1,4 @@
 // Where a restart puts a canceled element, and how that element then differs from its source (spec 30 §7.6).
-import { requiredFeatureLevel, restartInstruction, VALUE_TYPES } from '@grevy/protocol';
 import { describe, expect, it } from 'vitest';
 import { canceled, incident, job, listener, planAt, planOf, ran, root } from './canceled-instance.js';
 
@@ -216,27 +215,6 @@ describe('an open task', () => {
       'IN_TRANSITION e',
     ]);
   });
-});
-
-it.each([
-  ['a task', TASK, { userTask: { isCompleted: false, assignee: 'ada' } }, {}, ['REJECTED e']],
-  ['a lock', JOB, OPEN, { messageLock: { holderKey: null } }, ['REJECTED']],
-  ['a timer', `${CATCH} timeDuration=P1D`, { wasRescheduled: undefined }, {}, ['INCOMPLETE_HISTORY e']],
-  ['no job', JOB, OPEN, {}, []],
-])('refuses %s that a broker of 1.7 reports during an upgrade', (_, element, evidence, history, refuses) => {
-  const elements = [root(), canceled('e', evidence)];
-  const plan = planOf(`s: startEvent; f: s -> e; e: ${element}`, { elements, ...history }, [], {
-    upgradeObstacle: 'broker 2 runs an older version',
-  });
-  expect(plan.refuses).toEqual(refuses);
-  for (const { message } of plan.refusals) expect(message).toContain('while broker 2 runs an older version.');
-  expect(plan.restored('e')).toMatchObject({ timers: [], keptAttributes: [], keepsJobPriority: false });
-  // The plan reaches the command from another thread.
-  const restart = restartInstruction.create(structuredClone(plan.start));
-  const value = VALUE_TYPES.PROCESS_INSTANCE_CREATION.value.create({ restart });
-  expect(
-    requiredFeatureLevel({ valueType: 'PROCESS_INSTANCE_CREATION', intent: 'CREATE', value }),
-  ).toBeLessThan(13);
 });
 
 describe('in the history of a release before 2.0, a timer that has fired', () => {

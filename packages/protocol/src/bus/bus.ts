@@ -202,8 +202,6 @@ export interface JobStreamHandle {
 }
 
 export interface Bus {
-  /** Whether `openJobStream` supports poll subscriptions. Without them, long polls learn of new jobs only from announcements. */
-  readonly offersJobs?: boolean | undefined;
   /** Returns the cluster's topology, or undefined while it is not known yet. */
   topology(): ClusterTopology | undefined;
   /** Registers a listener for topology changes, and returns a function that removes it. */

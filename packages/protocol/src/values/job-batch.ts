@@ -48,7 +48,7 @@ export const jobBatch = object((field) => ({
   lastAttempts: field.enumeration(['MIXED', 'ALONE', 'SKIPPED'] as const, 'MIXED', STORED_ONLY_SINCE_1_2),
   /** Whether the batch consists of a single job on its last attempt, whose next timeout raises an incident. */
   isLastAttempt: field.boolean(false, STORED_ONLY_SINCE_1_2),
-  /** Whether to fill `isDrained`. It is optional because an older standalone gateway cannot read that field. */
+  /** Whether to fill `isDrained`. Gateways always set it. */
   reportsDrained: field.boolean(false, STORED_ONLY_SINCE_2_0),
   /** Whether the activation has left no job that the same request could get, which the size of a full batch does not show. */
   isDrained: field.boolean(false, STORED_ONLY_SINCE_2_0),

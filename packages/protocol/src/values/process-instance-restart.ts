@@ -65,7 +65,7 @@ export const restoredElement = object((field) => ({
    * variable triggers a conditional event.
    */
   hasEvaluatedConditions: field.boolean(false),
-  /** The assignee of a restored native user task. Only gateways of 1.7 set it; later ones set `tasks`. */
+  /** The assignee of a restored native user task. Only logs of feature level 12 and below have it; later ones have `tasks`. */
   assignee: field.identifier(''),
   completions: field.listOf(taskCompletion),
   timers: field.listOf(restoredTimer, STORED_ONLY_SINCE_2_0),

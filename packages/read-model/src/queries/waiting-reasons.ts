@@ -49,7 +49,7 @@ export const WAITING_REASONS: QueryDefinition<AboutInstance, readonly WaitState[
 /**
  * Returns a function that gives any of these wait states the `incidentsOfCause` of all shards, because a shard counts only its
  * own. Each shard is asked at most once. An instance keeps the count of its own shard while another one is down, so that it stays
- * readable, and also if its shard runs a release that does not send `askedKeys`.
+ * readable.
  */
 export async function causeCounter<Query, Result>(
   waitStates: readonly WaitState[],

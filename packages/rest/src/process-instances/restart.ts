@@ -16,7 +16,6 @@ import { GrpcError, RejectionError, StatusCode } from '@grevy/gateway';
 import { restartProcessInstance, type RestartPlan } from '@grevy/gateway/commands/restart-process-instance';
 import {
   documentEntries,
-  FEATURE_LEVELS,
   FULL_ACCESS,
   insufficientPermissionsReason,
   isPermitted,
@@ -24,7 +23,6 @@ import {
   keyToText,
   NO_KEY,
   unlimitedPermissions,
-  upgradeObstacleOf,
 } from '@grevy/protocol';
 import { type ReadModel, referencesIn } from '@grevy/read-model';
 import type { Call } from '../call.js';
@@ -102,14 +100,11 @@ export async function restart(
   const base64 = await modelOf(processDefinitionKey, readModel);
   if (base64 === undefined) return refused(VERSION_DELETED);
   const linkedKeys = [sourceKey, ...(await linkedKeysOf([sourceKey], readModel))];
-  const topology = call.services.gateway.bus.topology();
-  const isUpgraded = (topology?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_2_0;
   const input = {
     source,
     model: { id, base64 },
     version: instance.processDefinitionVersion,
     linkedKeys,
-    upgradeObstacle: isUpgraded ? undefined : upgradeObstacleOf(topology),
     since: await sinceCancellation(instance, source, linkedKeys, readModel, call),
     rerunElementIds: request.rerunElementIds ?? [],
     acceptLostCompensation: request.acceptLostCompensation === true,

@@ -49,15 +49,15 @@ export async function findOwnRequest(
   call: Call,
 ): Promise<RequestWithHistory | undefined> {
   const [found] = await readRequests(call, [processInstanceKey], undefined, 1, { withHistory: true });
-  if (found === undefined) return undefined;
-  const history = found.history && {
+  if (found?.history === undefined) return undefined;
+  const history = {
     ...found.history,
     timeline: found.history.timeline.map(({ processInstanceKey: _calledInstance, ...step }) => ({
       ...step,
       userTaskKey: ownTaskKey(step, call),
     })),
   };
-  return { ...resultOf(found, call), history: history ?? null };
+  return { ...resultOf(found, call), history };
 }
 
 function ownTaskKey(

@@ -13,7 +13,6 @@ import { SimulatedBrokers } from '../simulated-brokers.js';
 import { SimulatedNetwork } from '../simulated-channel.js';
 import { SimulatedClients } from '../simulated-clients.js';
 import { SimulatedProcess } from '../simulated-process.js';
-import { hearingPreviousRelease } from './previous-release.js';
 import { checkLogs, UnretriedClient } from './unretried-client.js';
 
 const SIZE = { brokers: 3, partitions: 3 };
@@ -56,8 +55,8 @@ class SimulatedFailovers {
     new BatchOperationEvents(SIZE.partitions),
   );
   readonly #gateways: { readonly bus: Bus; readonly process: SimulatedProcess }[] = [];
-  /** Clients that retry, at a gateway that sends no tags, as one of the previous release does. */
-  readonly #oldClients: SimulatedClients;
+  /** Clients that retry, whose messages and timers cause commands between partitions. */
+  readonly #retryingClients: SimulatedClients;
   /** The node IDs of the brokers that may be killed or frozen. */
   readonly #victims: readonly number[];
   readonly #failed: Promise<never>;
@@ -104,9 +103,7 @@ class SimulatedFailovers {
         ...clusteredGateway({ member, channel, runtime: process, logger: QUIET }),
       });
     }
-    this.#oldClients = new SimulatedClients('old', runtime, {
-      connect: (process) => hearingPreviousRelease(this.#network.connect(process)),
-    });
+    this.#retryingClients = new SimulatedClients('retrying', runtime, this.#network);
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++)
       this.#events.follow(this.#brokers.log(partitionId, this.#outside)).catch(this.#fail);
   }
@@ -126,8 +123,8 @@ class SimulatedFailovers {
     const clients = this.#gateways.map(
       ({ bus, process }, index) => new UnretriedClient(`c${index}`, bus, process, records, runs, this.#fail),
     );
-    await Promise.all([clients[0]?.deploy(), this.#oldClients.deploy()]);
-    const ordering = this.#oldClients.order(this.#runtime.monotonicMs() + FAULTS * CALM_MS);
+    await Promise.all([clients[0]?.deploy(), this.#retryingClients.deploy()]);
+    const ordering = this.#retryingClients.order(this.#runtime.monotonicMs() + FAULTS * CALM_MS);
     let isDisturbed = true;
     const disturbing = this.#disturb().then(() => (isDisturbed = false));
     await Promise.all([

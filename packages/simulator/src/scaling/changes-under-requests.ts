@@ -45,7 +45,6 @@ export class ChangesUnderRequests {
     );
     this.#followRouting(bus, () => open.size > 0);
     return {
-      offersJobs: bus.offersJobs,
       topology: () => bus.topology(),
       onTopologyChange: (listener) => bus.onTopologyChange(listener),
       onJobsAvailable: (listener) => bus.onJobsAvailable(listener),

@@ -41,7 +41,7 @@ export function Timeline({ request, username }: { request: RequestWithHistory; u
       <h2>{texts.requests.timeline}</h2>
       <ol class="request-timeline">
         {startDate !== null && <Entry date={startDate}>{texts.requests.started}</Entry>}
-        {history?.timeline.map((step, index) => (
+        {history.timeline.map((step, index) => (
           <Entry key={index} date={step.endDate} note={noteOf(step)}>
             {step.userTaskKey !== null && step.assignee === username ? (
               <a class="link" href={`${TASKLIST}/${step.userTaskKey}`}>

@@ -62,8 +62,8 @@ export function RequestPage({ requestKey, username, back }: RequestPageProps) {
           </Fact>
         </dl>
       </section>
-      {history?.isIncomplete === true && <Message>{texts.requests.incomplete}</Message>}
-      {history !== null && history.submitted.length > 0 && <Submission history={history} />}
+      {history.isIncomplete && <Message>{texts.requests.incomplete}</Message>}
+      {history.submitted.length > 0 && <Submission history={history} />}
       <Timeline request={request} username={username} />
     </Page>
   );

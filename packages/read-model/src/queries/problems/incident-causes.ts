@@ -21,7 +21,7 @@ export interface IncidentCause extends ProblemGroup {
   readonly newestMs: number;
   /** The hash of the incidents' message, or null if their messages differ. */
   readonly messageHash: number | null;
-  /** Those of the query's `incidentKeys` that have this cause. A broker of release 1.7 leaves the field out. */
+  /** Those of the query's `incidentKeys` that have this cause. It is undefined if there are none. */
   readonly askedKeys?: readonly string[] | undefined;
 }
 

@@ -230,13 +230,7 @@ export function canceledElementsOf(
       incident: incident
         ? { errorType: ERROR_TYPES[incident.errorType] ?? 'UNKNOWN', isOfJob: incident.job !== null }
         : null,
-      userTask: task
-        ? {
-            isCompleted: task.isCompleted === 1,
-            assignee: task.assignee ?? '',
-            attributes: attributesOf(task),
-          }
-        : null,
+      userTask: task ? { isCompleted: task.isCompleted === 1, attributes: attributesOf(task) } : null,
       called: calledState === null ? null : calledState === COMPLETED ? 'COMPLETED' : 'TERMINATED',
       subscriptions: (subscriptions.get(key) ?? []).map((each) => ({
         ...each,

@@ -8,7 +8,7 @@ import { keyOf, keyTextOf } from '../result-rows.js';
 
 export interface RestartLinksQuery {
   readonly processInstanceKey: string;
-  /** The keys of further instances whose restart links are requested. A broker of version 1.6 ignores this field. */
+  /** The keys of further instances whose restart links are requested. */
   readonly otherKeys?: readonly string[];
   /** Whether the instance has ended. Only then can it have a successor, which may be on any partition. */
   readonly hasEnded: boolean;

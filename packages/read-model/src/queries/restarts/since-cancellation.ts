@@ -18,9 +18,8 @@ export interface SinceCancellationQuery {
   readonly tenantId: string;
   readonly businessId: string;
   readonly awaitedMessages: readonly AwaitedMessage[];
-  /** A gateway of 1.7 does not send this field and the next. */
-  readonly startedMs?: number;
-  readonly linkedKeys?: readonly string[];
+  readonly startedMs: number;
+  readonly linkedKeys: readonly string[];
   readonly stoppedMs: number;
   readonly nowMs: number;
 }
@@ -73,9 +72,9 @@ export const SINCE_CANCELLATION = internalQuery<SinceCancellationQuery, SinceCan
         id,
         tenantId,
         businessId,
-        query.startedMs ?? stoppedMs,
+        query.startedMs,
         keyOf(processInstanceKey),
-        JSON.stringify((query.linkedKeys ?? []).map(keyOf)),
+        JSON.stringify(query.linkedKeys.map(keyOf)),
       );
     const newest = database.prepare<{ version: number | null }>(NEWEST_VERSION).get(id, tenantId);
     return [
