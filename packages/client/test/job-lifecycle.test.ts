@@ -619,6 +619,26 @@ describe('closing', () => {
     });
   });
 
+  it.each([
+    [900, ['fail 2 at 900']],
+    [1100, []],
+  ])(
+    'after %i ms of a lease of 1,000 yields a waiting job only if no other worker can have it',
+    async (ms, expected) => {
+      const handler = () => new Promise(() => undefined);
+      const { worker, steps } = working(
+        { concurrency: 1, renewLeaseForMs: 0, handler },
+        { polls: [[jobsOf(2)]] },
+      );
+      await advance(ms);
+
+      void worker.close({ deadlineMs: 0 });
+      await advance(10);
+
+      expect(steps).toEqual(expected);
+    },
+  );
+
   it('leaves no timer that keeps the process alive, although a streamed job still hangs', async () => {
     const handler = () => new Promise(() => undefined);
     const { stream, worker } = working({ stream: true, maxJobsActive: 1, handler }, { polls: [] });

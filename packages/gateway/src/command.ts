@@ -10,6 +10,7 @@ import type { IdentityDirectory } from './identity/identity-directory.js';
 import type { PasswordHashing } from './identity/passwords.js';
 import type { ClientJobStreams } from './jobs/client-job-streams.js';
 import type { LongPolling } from './jobs/long-polling.js';
+import type { UndeliveredJobs } from './jobs/undelivered-jobs.js';
 import type { Logger } from './logger.js';
 import type { People } from './people/people.js';
 import type { Reader } from './reader/reader.js';
@@ -28,6 +29,7 @@ export interface CommandServices {
   readonly audit: AuditReporter;
   readonly longPolling: LongPolling;
   readonly jobStreams: ClientJobStreams;
+  readonly undelivered: Pick<UndeliveredJobs, 'yieldJobs'>;
   readonly secrets: SecretStore;
   readonly reportMasks: ReportMasks;
   readonly resourceHistory: ResourceHistory;

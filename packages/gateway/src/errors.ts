@@ -2,7 +2,7 @@
  * The gateway's common errors, with their codes and texts (spec 01 §2.2, §4, §7). Texts are part of the protocol: clients and
  * their tests match on them.
  */
-import { isHoldRejection, rejectionMessage, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
+import { isHoldRejection, rejectionMessage, YIELD_MESSAGES } from '@grevy/protocol';
 import type { CommandOutcome } from '@grevy/protocol';
 import { isoDuration } from '@grevy/protocol/iso-duration';
 import { errorMessageOf } from '@grevy/protocol/error-reason';
@@ -291,10 +291,8 @@ export function tooManyJobStreams(): GrpcError {
  * The error message of an activation whose client has disconnected. It is also the reason with which the activated jobs are
  * yielded.
  */
-export const CLIENT_GONE = UNDELIVERED_JOB_MESSAGES.clientGone;
-
 export function clientGone(): GrpcError {
-  return new GrpcError(StatusCode.CANCELLED, CLIENT_GONE);
+  return new GrpcError(StatusCode.CANCELLED, YIELD_MESSAGES.CLIENT_GONE);
 }
 
 export function streamTypeBlank(): GrpcError {

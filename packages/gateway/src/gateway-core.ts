@@ -163,6 +163,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     settings,
     longPolling,
     jobStreams,
+    undelivered,
     secrets,
     reportMasks: new ReportMasks(jobSecrets, secrets, commands, tenants),
     ...(options.authenticate === undefined

@@ -1,13 +1,15 @@
 /** What a gateway and its clients agree on, so that no job stays locked between them (spec 01 §4.5). */
 
-/**
- * The prefixes of the error messages with which a gateway or a client fails jobs that have reached no handler. A policy adds no
- * backoff to such failures.
- */
-export const UNDELIVERED_JOB_MESSAGES = {
-  clientGone: 'Failed to send activated jobs to client',
-  tooLarge: 'the response is bigger than the maximum allowed message size',
-} as const;
+/** Why an activated job is failed although no handler has seen it. The indexes of these names are stored, so only append. */
+export const YIELD_REASONS = ['NONE', 'CLIENT_GONE', 'RESPONSE_TOO_LARGE', 'SECRETS_NOT_LOADED'] as const;
+export type YieldReason = Exclude<(typeof YIELD_REASONS)[number], 'NONE'>;
+
+/** How the error message of such a failure begins. The first two are Zeebe's (spec 01 §4.1). */
+export const YIELD_MESSAGES: Readonly<Record<YieldReason, string>> = {
+  CLIENT_GONE: 'Failed to send activated jobs to client',
+  RESPONSE_TOO_LARGE: 'the response is bigger than the maximum allowed message size',
+  SECRETS_NOT_LOADED: 'The secrets of the job are not loaded yet',
+};
 
 /** The request header in which a client gives a poll or a job stream a random ID. */
 export const CALL_ID_HEADER = 'grevy-call-id';

@@ -6,7 +6,6 @@ import { setVariables } from '@grevy/gateway/commands/set-variables';
 import { FULL_ACCESS } from '@grevy/protocol';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { discountDecision } from '@grevy/test-support/models/discount-decision';
-import { backgroundCaller } from '../src/background-caller.js';
 import { orderScene } from './order-scene.js';
 import { deployed } from '@grevy/test-support/rest/rest-calls';
 
@@ -60,7 +59,7 @@ it(
     const keys = await Promise.all([1, 2, 3].map(() => start('order', '{"paid":false}')));
     const unpaid = { variables: [{ name: 'paid', value: 'false' }] };
     expect((await search('process-instances', unpaid)).items).toHaveLength(3);
-    const caller = backgroundCaller(FULL_ACCESS);
+    const caller = { access: FULL_ACCESS, gone: false };
     for (const key of keys) {
       const request = { elementInstanceKey: givenKey(key), variables: '{"paid":true}', local: false };
       await setVariables.execute(request, caller, server.gateway.services);

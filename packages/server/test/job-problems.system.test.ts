@@ -175,6 +175,14 @@ test.each([
   expect(await handBack(1, 9)).toMatchObject([{ kind: 'failing-jobs', count: 3 }]);
 });
 
+test('jobs that a gateway yields with a reason are not failing', async () => {
+  const shop = new Shop(0);
+  shop.start(3);
+  for (let count = 0; count < 6; count++)
+    shop.take(9)('FAIL', { retries: 3, errorMessage: 'Later', yieldReason: 'SECRETS_NOT_LOADED' });
+  expect(await shop.wait(MINUTE_MS)).toEqual([]);
+});
+
 test('jobs that time out are a problem also after they were handed back', async () => {
   const shop = new Shop();
   shop.start(12);

@@ -1,5 +1,5 @@
 // Pauses and limits across partitions (spec 38 §4). GREVY_RANDOM_RUNS sets how many seeds are tried.
-import { NO_KEY, partitionOfKey, UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
+import { NO_KEY, partitionOfKey, YIELD_MESSAGES } from '@grevy/protocol';
 import { seededRandom } from '@grevy/runtime';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { expect, it } from 'vitest';
@@ -262,7 +262,7 @@ it.each([{ maxActive: 1 }, { maxTimeouts: 2 }])('leaves a new job under %o to po
 
 it.each([1, 2])('spends no rate on a job of partition %i that has reached no worker', (id) => {
   const { cluster, set, create, poll, byKey } = sceneOf(2);
-  const undelivered = { retries: 3, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone };
+  const undelivered = { retries: 3, errorMessage: YIELD_MESSAGES.CLIENT_GONE };
   set({ rateActivations: 1, ratePeriodMs: 5000 });
   const [first, second] = [create(id), create(id)];
   poll();

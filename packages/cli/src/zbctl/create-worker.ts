@@ -1,6 +1,6 @@
 /** `zbctl create worker`: gives every job of a type to a program, until it is stopped. */
 import type { ActivatedJob, JobContext } from '@grevy/client';
-import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol/job-delivery';
+import { YIELD_MESSAGES } from '@grevy/protocol/job-delivery';
 import { stopSignal } from '../terminal/stop-signals.js';
 import { single } from './arguments.js';
 import { type HandlerOutcome, runHandler, wasStopped } from './job-handler-process.js';
@@ -122,7 +122,7 @@ export const createWorker: ZbctlCommand = {
 };
 
 async function yieldJob({ retries }: ActivatedJob, context: JobContext): Promise<void> {
-  await context.fail({ retries, errorMessage: UNDELIVERED_JOB_MESSAGES.clientGone });
+  await context.fail({ retries, errorMessage: YIELD_MESSAGES.CLIENT_GONE });
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The parts of requests about a job that follow from its activation. */
 import type { ActivatedJob, FailJobRequest } from '@grevy/protocol/gateway-messages/client';
-import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol/job-delivery';
+import { YIELD_MESSAGES } from '@grevy/protocol/job-delivery';
 
 /** Identifies a job in a request. The lease token, if there is one, also identifies the activation. */
 export interface JobReference {
@@ -14,6 +14,6 @@ export function referenceTo({ key, jobLeaseToken }: ActivatedJob): JobReference 
 
 /** Returns the failure that yields a job which no handler has seen. The job keeps its retries, and gets no backoff. */
 export function yieldOf(job: ActivatedJob, reason: string): FailJobRequest {
-  const errorMessage = `${UNDELIVERED_JOB_MESSAGES.clientGone}: ${reason}`;
+  const errorMessage = `${YIELD_MESSAGES.CLIENT_GONE}: ${reason}`;
   return { ...referenceTo(job), retries: job.retries, errorMessage };
 }

@@ -65,7 +65,10 @@ export const jobActivatable: Applier<'JOB'> = (state, key, value) => {
   put(state, key, { state: waitingStateOf(state, value), backingOff: false, value });
 };
 
-export const jobFailed: Applier<'JOB'> = (state, key, value) => {
+export const jobFailed: Applier<'JOB'> = (state, key, failed) => {
+  // The reason describes this failure alone, so the job's later records must not repeat it.
+  const value =
+    failed.yieldReason === 'NONE' ? failed : VALUE_TYPES.JOB.value.with(failed, { yieldReason: 'NONE' });
   const backingOff = value.retries > 0 && value.retryBackoff > 0;
   const activatable = value.retries > 0 && !backingOff;
   const jobState = activatable ? waitingStateOf(state, value) : 'FAILED';

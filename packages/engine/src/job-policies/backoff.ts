@@ -1,7 +1,6 @@
 /** Computes the backoff from a policy or the settings for a job failure that specifies none (spec 38 §2). */
 import type { JobValue, Key } from '@grevy/protocol';
 import type { Processing } from '../kernel/processing.js';
-import { isUndelivered } from './undelivered.js';
 
 const JITTER = 1.2;
 /**
@@ -19,7 +18,7 @@ export function backoffOfFailure({ state, environment }: Processing, key: Key, f
   const { value, policyState } = state.jobs.getOrThrow(key);
   const policy = state.jobPolicies.governing(value).find(({ initialBackoffMs }) => initialBackoffMs > 0);
   const backoff = policy ?? environment.defaultJobBackoff;
-  if (backoff === undefined || isUndelivered(value, failure)) return retryBackoff;
+  if (backoff === undefined) return retryBackoff;
   const { initialBackoffMs, backoffFactorPercent, maxBackoffMs } = backoff;
   const factor = backoffFactorPercent / 100;
   const jitterShare = ((key % 2 ** 31) * GOLDEN_RATIO) % 1;

@@ -11,10 +11,9 @@ import {
   NO_KEY,
   VALUE_TYPES,
   type ValueOf,
-  UNDELIVERED_JOB_MESSAGES,
 } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { CLIENT_GONE, rejected } from '../errors.js';
+import { rejected } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import { MAX_REPEATS_FOR_SECRETS, MIN_LONG_POLL_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
@@ -208,19 +207,18 @@ export class ActivationRounds {
   /** Sends the jobs of one batch as one message, and yields the jobs that do not reach the client. */
   #deliver({ client }: Poll, items: readonly PolledJob[]): 'sent' | 'nothing-fits' | 'client-gone' {
     if (client.gone) {
-      this.undelivered.yieldJobs(items, CLIENT_GONE);
+      this.undelivered.yieldJobs(items, 'CLIENT_GONE');
       return 'client-gone';
     }
     const maxBytes = this.settings.maxMessageSizeBytes;
     const { fitting, tooMany } = fitIntoMessage(items, maxBytes);
-    this.undelivered.yieldJobs(tooMany, `${UNDELIVERED_JOB_MESSAGES.tooLarge} ${maxBytes}`);
+    this.undelivered.yieldJobs(tooMany, 'RESPONSE_TOO_LARGE', { detail: ` ${maxBytes}` });
     if (fitting.length === 0) return 'nothing-fits';
     try {
       client.send(fitting);
       return 'sent';
     } catch (error) {
-      const cause = messageOf(error);
-      this.undelivered.yieldJobs(fitting, `${CLIENT_GONE}, failed with: ${cause}`);
+      this.undelivered.yieldJobs(fitting, 'CLIENT_GONE', { detail: `, failed with: ${messageOf(error)}` });
       return 'client-gone';
     }
   }

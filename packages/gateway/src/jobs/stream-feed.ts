@@ -4,7 +4,6 @@
  * whether the jobs that were pushed to the streams have ended.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
-import { CLIENT_GONE } from '../errors.js';
 import { CROSSING_POLL_MS, HELD_JOB_CHECK_MS, NEXT_POLL_WAIT_MS } from '../limits.js';
 import type { RoundResult, RunRound } from './activation-round.js';
 import type { HeldJob, HeldJobs } from './held-jobs.js';
@@ -245,7 +244,7 @@ export class StreamFeed {
       void this.#run(false);
     });
     room.add(job);
-    if (!(await stream.deliver(polled).catch(() => false))) undelivered.yieldJobs([polled], CLIENT_GONE);
+    if (!(await stream.deliver(polled).catch(() => false))) undelivered.yieldJobs([polled], 'CLIENT_GONE');
   }
 }
 

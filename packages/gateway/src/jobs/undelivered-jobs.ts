@@ -4,11 +4,14 @@
  */
 import {
   type Bus,
+  FEATURE_LEVELS,
   type InputOf,
   partitionOfKey,
   type PushedJob,
   type Runtime,
   VALUE_TYPES,
+  YIELD_MESSAGES,
+  type YieldReason,
 } from '@grevy/protocol';
 import { sendUntilWritten } from '@grevy/runtime';
 import type { Logger } from '../logger.js';
@@ -24,10 +27,15 @@ export class UndeliveredJobs {
     private readonly runtime: Runtime,
   ) {}
 
-  /** Yields the jobs in the background. */
-  yieldJobs(jobs: readonly PushedJob[], errorMessage: string, retryBackoff = 0): void {
-    for (const each of jobs)
-      this.#send(each, 'FAIL', { retries: each.job.retries, retryBackoff, errorMessage });
+  /**
+   * Yields the jobs in the background.
+   * @param detail follows the reason's error message
+   */
+  yieldJobs(jobs: readonly PushedJob[], reason: YieldReason, { detail = '', retryBackoff = 0 } = {}): void {
+    const isUpgraded = (this.bus.topology()?.lowerFeatureLevel ?? Infinity) >= FEATURE_LEVELS.GREVY_2_1;
+    const errorMessage = YIELD_MESSAGES[reason] + detail;
+    const failure = { retryBackoff, errorMessage, ...(isUpgraded && { yieldReason: reason }) };
+    for (const each of jobs) this.#send(each, 'FAIL', { ...failure, retries: each.job.retries });
   }
 
   /**

@@ -112,7 +112,7 @@ export class JobSecrets {
     }
     if (failures.length > 0) return this.#raiseIncident(activated, failures.join('\n'));
     if (values.size === names.size) return values;
-    this.#undelivered.yieldJobs([activated], 'The secrets of the job are not loaded yet', SECRET_BACKOFF_MS);
+    this.#undelivered.yieldJobs([activated], 'SECRETS_NOT_LOADED', { retryBackoff: SECRET_BACKOFF_MS });
     return undefined;
   }
 

@@ -1,11 +1,18 @@
 /** JOB (spec 03 §8.15): a unit of work for a job worker. */
 import { DEFAULT_TENANT_ID, JOB_KINDS, JOB_LISTENER_EVENT_TYPES } from '../enums.js';
+import { YIELD_REASONS } from '../job-delivery.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SHOWN_SINCE_8_9, SINCE_8_10, SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import {
+  SHOWN_SINCE_8_9,
+  SINCE_8_10,
+  SINCE_8_9,
+  STORED_ONLY_SINCE_2_1,
+  STORED_ONLY_SINCE_8_10,
+} from '../schema/since.js';
 import { adHocActivation } from './ad-hoc-sub-process-instruction.js';
 import { expectedFields } from './expected-fields.js';
 import { secretPlace } from './secret-place.js';
@@ -101,6 +108,8 @@ export const job = object((field) => ({
    */
   businessId: field.identifier('', SINCE_8_10),
   expected: expectedFields(field),
+  /** In FAIL and FAILED, why the job comes back although no handler has seen it. */
+  yieldReason: field.enumeration(YIELD_REASONS, 'NONE', STORED_ONLY_SINCE_2_1),
 }));
 export type JobValue = Infer<typeof job>;
 

@@ -26,6 +26,7 @@ export const ADDED_COLUMNS: readonly AddedColumn[] = [
   { table: 'instanceRestarts', name: 'notice', definition: 'TEXT' },
   { table: 'instanceRestarts', name: 'lockedKey', definition: 'TEXT' },
   { table: 'terminatingElements', name: 'timers', definition: 'TEXT' },
+  { table: 'jobFailures', name: 'yieldReason', definition: 'TEXT' },
 ];
 
 export function addColumns(database: Database, columns: readonly AddedColumn[]): void {

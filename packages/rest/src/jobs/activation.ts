@@ -2,18 +2,8 @@
 import type { jobActivationRequest, Read } from '@grevy/api';
 import type { PollClient, PolledJob } from '@grevy/gateway';
 import { activateJobs as activate } from '@grevy/gateway/commands/activate-jobs';
-import { failJob } from '@grevy/gateway/commands/fail-job';
-import {
-  FULL_ACCESS,
-  keyToText,
-  narrowedToTenant,
-  NO_KEY,
-  type JsonDocument,
-  userTaskOfHeaders,
-  UNDELIVERED_JOB_MESSAGES,
-} from '@grevy/protocol';
+import { keyToText, NO_KEY, type JsonDocument, userTaskOfHeaders } from '@grevy/protocol';
 import { DeliveredResponse } from '../response.js';
-import { backgroundCaller } from '../background-caller.js';
 import type { Call } from '../call.js';
 import { JsonPart } from '../json-value.js';
 import { invalidArgument } from '../problem.js';
@@ -126,23 +116,6 @@ function userTaskOf(headers: JsonDocument): object {
   };
 }
 
-/** Yields the jobs with the retries that they had. If that fails too, the jobs become available when they time out. */
 function yieldJobs(jobs: readonly PolledJob[], call: Call): void {
-  const { gateway } = call.services;
-  for (const { key, job } of jobs) {
-    const errorMessage = UNDELIVERED_JOB_MESSAGES.clientGone;
-    const failure = {
-      jobKey: key,
-      leaseToken: job.leaseToken,
-      retries: job.retries,
-      errorMessage,
-      retryBackoffMs: 0,
-      variables: '',
-    };
-    // The gateway yields the job with its own full access, regardless of the client's permissions.
-    const caller = backgroundCaller(narrowedToTenant(FULL_ACCESS, job.tenantId));
-    failJob.execute(failure, caller, gateway).catch((error: unknown) => {
-      gateway.logger.warn({ error, jobKey: keyToText(key) }, 'A job that reached no client stays locked');
-    });
-  }
+  call.services.gateway.undelivered.yieldJobs(jobs, 'CLIENT_GONE');
 }

@@ -135,6 +135,7 @@ export function createJob(
     expected: '',
     secretPlaces: NO_SECRET_PLACES,
     businessId: '',
+    yieldReason: 'NONE' as const,
   };
   const jobKey = processing.newEvent('JOB', 'CREATED', jobValue);
   publishNewJob(processing, jobKey, jobValue);

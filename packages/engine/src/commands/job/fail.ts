@@ -5,7 +5,6 @@ import { checkLease } from '../../behaviours/jobs/job-leases.js';
 import { publishWork } from '../../behaviours/jobs/jobs.js';
 import { mergeLocal } from '../../behaviours/variables/variables.js';
 import { backoffOfFailure } from '../../job-policies/backoff.js';
-import { isUndelivered } from '../../job-policies/undelivered.js';
 import { guarded, toUpdateInstance } from '../../permissions/guarded.js';
 import { refundActivation } from '../job-permit/exchange.js';
 import { limitedErrorMessage } from './error-message.js';
@@ -16,6 +15,7 @@ import {
   REPORTABLE_STATES,
   type KeyedJob,
 } from './job-precondition.js';
+import { yieldReasonOf } from './yield-reason.js';
 
 export const failJob = guarded<'JOB', KeyedJob>({
   find: (processing, { key }) => findJob(processing, key, 'fail', 'cancel'),
@@ -27,7 +27,9 @@ export const failJob = guarded<'JOB', KeyedJob>({
     if (value.deadline >= 0 && !checkActivation(processing, job, 'fail', value)) return;
     const { key } = job;
     const { retries, variables } = value;
-    const retryBackoff = backoffOfFailure(processing, key, value);
+    const yieldReason = yieldReasonOf(job.value, value);
+    const retryBackoff =
+      yieldReason === 'NONE' ? backoffOfFailure(processing, key, value) : value.retryBackoff;
     const backsOff = retries > 0 && retryBackoff > 0;
     const failed = {
       ...job.value,
@@ -37,9 +39,11 @@ export const failJob = guarded<'JOB', KeyedJob>({
       errorMessage: limitedErrorMessage(value.errorMessage),
       recurringTime: backsOff ? timestamp + retryBackoff : job.value.recurringTime,
     };
-    processing.event('JOB', 'FAILED', key, failed);
+    // The response lacks the reason, because its gateway may not be upgraded yet.
+    const storesReason = yieldReason !== 'NONE' && processing.state.featureLevel.has('GREVY_2_1');
+    processing.event('JOB', 'FAILED', key, storesReason ? { ...failed, yieldReason } : failed);
     processing.respond('JOB', 'FAILED', key, failed);
-    if (isUndelivered(job.value, value)) refundActivation(processing, key, job.value);
+    if (yieldReason !== 'NONE') refundActivation(processing, key, job.value);
     mergeLocal(processing, failed.elementInstanceKey, failed, variables);
     if (retries <= 0) {
       const message = failed.errorMessage === '' ? 'No more retries left.' : failed.errorMessage;

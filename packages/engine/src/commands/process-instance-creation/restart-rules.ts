@@ -25,7 +25,7 @@ type WithoutState =
   | ('key' | 'userTaskKey' | 'value' | 'bpmnProcessId' | 'elementId' | 'tenantId' | 'tags' | 'businessId')
   | ('variables' | 'changedAttributes' | 'action' | 'deniedReason' | 'keptValues' | 'maskedVariables')
   | 'expected'
-  | ('timeout' | 'result' | 'ignoresLease' | 'secretPlaces');
+  | ('timeout' | 'result' | 'ignoresLease' | 'secretPlaces' | 'yieldReason');
 
 type FieldRules<Row> = Readonly<Record<Exclude<keyof Row, WithoutState>, Rule>>;
 

@@ -96,13 +96,14 @@ export function noteLease(tables: Tables, key: number): void {
 
 function noteFailure(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {
   tables.statements.add(
-    'INSERT OR REPLACE INTO jobFailures (job, since, failedMs, retries, worker, message) VALUES (?, ?, ?, ?, ?, ?)',
+    'INSERT OR REPLACE INTO jobFailures (job, since, failedMs, retries, worker, message, yieldReason) VALUES (?, ?, ?, ?, ?, ?, ?)',
     key,
     position,
     timestamp,
     value.retries,
     value.worker,
     value.errorMessage.slice(0, MAX_FAILURE_MESSAGE_LENGTH),
+    value.yieldReason === 'NONE' ? null : value.yieldReason,
   );
 }
 

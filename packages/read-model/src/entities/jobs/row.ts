@@ -101,6 +101,8 @@ export interface JobFailureRow {
   readonly retries: number;
   readonly worker: string;
   readonly message: string;
+  /** Why the job came back although no handler had seen it. It is null for a handler's failure, and below feature level 14. */
+  readonly yieldReason: string | null;
 }
 
 export interface JobTimeoutRow {

@@ -3,7 +3,7 @@
  * oldest and the newest of these jobs.
  */
 import { causeOf } from '@grevy/api/error-messages';
-import { UNDELIVERED_JOB_MESSAGES } from '@grevy/protocol';
+import { YIELD_MESSAGES } from '@grevy/protocol';
 import { causeIdOf } from '../../entities/incidents/cause.js';
 import { IS_RETRIED_JOB, JOB_STATES, JobPhase } from '../../entities/jobs/row.js';
 import { MAX_FAILURE_MESSAGE_LENGTH, RETRIED_JOB_SAMPLE } from '../../limits.js';
@@ -34,18 +34,18 @@ type JobRow = Record<'key' | 'phase' | 'failures' | 'firstMs' | 'isInStreak', nu
   message: string | null;
 };
 
-/** How the error messages begin with which a gateway or a client yields a job that no handler has seen. */
-const YIELDED = Object.values(UNDELIVERED_JOB_MESSAGES);
+/** Whether a row of `jobFailures` is a yield. Rows that were stored below feature level 14 have only the message to show that. */
+const IS_YIELD = `(yieldReason IS NOT NULL OR message GLOB '${YIELD_MESSAGES.CLIENT_GONE}*' OR message GLOB '${YIELD_MESSAGES.RESPONSE_TOO_LARGE}*')`;
 
-const isReal = (text: string) => YIELDED.map((start) => `${text} NOT GLOB '${start}*'`).join(' AND ');
+const REAL_FAILURES = `jobFailures WHERE job = key AND NOT ${IS_YIELD}`;
 
-const REAL_FAILURES = `jobFailures WHERE job = key AND ${isReal('message')}`;
+const WAS_LAST_YIELDED = `(SELECT ${IS_YIELD} FROM jobFailures WHERE job = key ORDER BY since DESC) IS TRUE`;
 
 /**
  * The SQL condition for failing jobs. A job that was last yielded is failing only if it has also timed out or really failed,
  * unless that failure raised an incident, which somebody has resolved since.
  */
-const IS_FAILING = `${IS_RETRIED_JOB} AND (errorMessage IS NULL OR ${isReal('errorMessage')} OR state = ${JOB_STATES.indexOf('TIMED_OUT')}
+const IS_FAILING = `${IS_RETRIED_JOB} AND (errorMessage IS NULL OR NOT ${WAS_LAST_YIELDED} OR state = ${JOB_STATES.indexOf('TIMED_OUT')}
   OR coalesce((SELECT retries > 0 FROM ${REAL_FAILURES} ORDER BY since DESC), key IN (SELECT job FROM jobTimeouts)))`;
 
 /**
