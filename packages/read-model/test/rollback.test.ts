@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { addColumns, ADDED_COLUMNS } from '../src/storage/added-columns.js';
+import { adoptCaseFolding } from '../src/storage/case-folding.js';
 import { openDatabase } from '../src/storage/open-database.js';
 import { SCHEMA_ADDITIONS } from '../src/storage/schema-additions.js';
 import { SCHEMA_STEPS } from '../src/storage/schema.js';
@@ -60,6 +61,7 @@ it('can add all of it to a file of the release at every start', { tags: 'long' }
   addColumns(database, ADDED_COLUMNS);
   addBlocks(database);
   addBlocks(database);
+  adoptCaseFolding(database);
   expect(objectsOf(database), ADVICE).toEqual(objectsOf(openDatabase(':memory:')));
 });
 

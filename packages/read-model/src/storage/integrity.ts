@@ -40,7 +40,7 @@ export function checkIntegrity(database: Database): void {
   runCheck(database, 'integrity_check');
 }
 
-function isSmall(database: Database): boolean {
+export function isSmall(database: Database): boolean {
   return pragma(database, 'page_count') * pragma(database, 'page_size') <= MAX_CHECKED_FILE_BYTES;
 }
 

@@ -9,6 +9,7 @@ import { addWordMatching } from '../search/word-match.js';
 import { addValueMatching } from '../search/value-match.js';
 import { addValueFunctions } from '../search/value-spellings.js';
 import { addColumns, ADDED_COLUMNS } from './added-columns.js';
+import { adoptCaseFolding } from './case-folding.js';
 import { durationBucket } from './duration-buckets.js';
 import { keepingStatements } from './kept-statements.js';
 import { limitingStatements } from './limited-statements.js';
@@ -58,6 +59,7 @@ export function openDatabase(file: string, steps: readonly string[] = SCHEMA_STE
       database.exec(SCHEMA_ADDITIONS);
       addColumns(database, ADDED_COLUMNS);
       addBlocks(database);
+      adoptCaseFolding(database);
     }
     return database;
   } catch (error) {

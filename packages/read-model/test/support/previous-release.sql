@@ -1,4 +1,4 @@
--- The schema of a new read model of 1.7.0, from `sqlite_master`. docs/contributing/stored-formats.md says when to replace it.
+-- The schema of a new read model of 2.0.0, from `sqlite_master`. docs/contributing/stored-formats.md says when to replace it.
 CREATE TABLE partitions (id INTEGER PRIMARY KEY, position INTEGER NOT NULL, recordTimeMs INTEGER NOT NULL, completeSinceMs INTEGER, isRestoring INTEGER NOT NULL , startsBackMs INTEGER NOT NULL DEFAULT 0, purgeId INTEGER NOT NULL DEFAULT 0, deadlocksPosition INTEGER NOT NULL DEFAULT 0);
 CREATE TABLE processes (id INTEGER PRIMARY KEY, processId TEXT NOT NULL, tenantId TEXT NOT NULL, UNIQUE (processId, tenantId));
 CREATE TABLE definitions (key INTEGER PRIMARY KEY, process INTEGER NOT NULL, version INTEGER NOT NULL, name TEXT, versionTag TEXT, resourceName TEXT NOT NULL, startFormId TEXT, isDeleted INTEGER NOT NULL);
@@ -199,11 +199,11 @@ CREATE TABLE resourceDeletions (key INTEGER PRIMARY KEY, deletedMs INTEGER NOT N
 CREATE TABLE largeFormerValues (variable INTEGER NOT NULL, since INTEGER NOT NULL, value TEXT NOT NULL, PRIMARY KEY (variable, since));
 CREATE TABLE droppedInputs (variable INTEGER PRIMARY KEY, instance INTEGER NOT NULL, since INTEGER NOT NULL);
 CREATE INDEX droppedInputsByInstance ON droppedInputs (instance);
-CREATE TABLE instanceRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL, since INTEGER NOT NULL, hasFirstVariables INTEGER NOT NULL, writtenValues TEXT NOT NULL , restoredProgress TEXT, restoredActivities TEXT, notice TEXT);
+CREATE TABLE instanceRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL, since INTEGER NOT NULL, hasFirstVariables INTEGER NOT NULL, writtenValues TEXT NOT NULL , restoredProgress TEXT, restoredActivities TEXT, notice TEXT, lockedKey TEXT);
 CREATE INDEX restartsBySource ON instanceRestarts (source);
 CREATE TABLE removedRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL);
 CREATE INDEX removedRestartsBySource ON removedRestarts (source);
-CREATE TABLE terminatingElements (key INTEGER NOT NULL, instance INTEGER NOT NULL, since INTEGER NOT NULL, tokens TEXT, PRIMARY KEY (instance, key)) WITHOUT ROWID;
+CREATE TABLE terminatingElements (key INTEGER NOT NULL, instance INTEGER NOT NULL, since INTEGER NOT NULL, tokens TEXT, timers TEXT, PRIMARY KEY (instance, key)) WITHOUT ROWID;
 CREATE INDEX formerValuesByValue ON formerValues (substr(value, 1, 64));
 CREATE TABLE flowsAfterGaps (instance INTEGER NOT NULL, element INTEGER NOT NULL, taken INTEGER NOT NULL, since INTEGER NOT NULL, PRIMARY KEY (instance, element, since)) WITHOUT ROWID;
 CREATE TABLE documentReferences (holder INTEGER NOT NULL, document TEXT NOT NULL, proof TEXT NOT NULL, tenantId TEXT NOT NULL, isMessage INTEGER NOT NULL, writtenMs INTEGER NOT NULL, releasedMs INTEGER, isErased INTEGER NOT NULL DEFAULT 0, PRIMARY KEY (holder, document, proof)) WITHOUT ROWID;
