@@ -2,6 +2,7 @@
 import { Agent, type ClientRequest } from 'node:http';
 import { Agent as TlsAgent } from 'node:https';
 import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { IDLE_CONNECTION_MS } from '../limits.js';
 import { ConnectionPool, type PoolOptions } from './connection-pool.js';
 import { type Endpoint, formatEndpoint } from './host-pattern.js';
@@ -80,7 +81,7 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
       const checked = { ...target, ...(await guard?.hostForProxy(target)) };
       const socket = await connectThroughProxy(proxy, isForwarded ? undefined : checked, options.abandoned);
       try {
-        done?.(null, protocol === 'https:' ? connect({ socket }) : socket);
+        done?.(null, protocol === 'https:' ? secured(socket, connect) : socket);
       } catch (error) {
         socket.destroy();
         throw error;
@@ -90,6 +91,17 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
     return undefined;
   };
   return agent;
+}
+
+/**
+ * Opens TLS inside a tunnel. Node.js refuses to give a request a socket that has unread bytes, and the target's part of the
+ * handshake may arrive that early. So TLS gets the tunnel as a plain stream. The proxy support of Node.js is no alternative,
+ * because it cannot give the proxy the address that the guard has checked.
+ */
+function secured(tunnel: Socket, connect: (options: object) => Socket | undefined): Socket | undefined {
+  const socket = connect({ socket: Duplex.from({ readable: tunnel, writable: tunnel }) });
+  // The agent unrefs an idle connection so that the process can exit, and a plain stream would not pass that on.
+  return socket && Object.assign(socket, { ref: () => tunnel.ref(), unref: () => tunnel.unref() });
 }
 
 function routeOf(protocol: string, { host, port }: ConnectOptions, { proxies, guard }: PoolOptions): Route {
