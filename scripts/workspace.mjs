@@ -4,6 +4,10 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 export const ROOT = fileURLToPath(new URL('../', import.meta.url));
+/** The oldest version of Node.js that Grevy supports, such as `26.2`. */
+export const OLDEST_NODE = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')).engines.node.slice(
+  '>='.length,
+);
 export const TEST_SUPPORT = 'packages/test-support';
 
 /** The manifest of each package by its folder, such as `packages/exporters/kafka`. */

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build, transform } from 'esbuild';
+import { OLDEST_NODE } from '../workspace.mjs';
 import { builtInModules } from './built-in-modules.mjs';
 import { requireSharedPackages } from './bundle-shared-packages.mjs';
 import { bundledPackages } from './bundled-packages.mjs';
@@ -47,7 +48,7 @@ async function writeBundle({ name, directory, manifest, entries }, shared) {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node26.2',
+    target: `node${OLDEST_NODE}`,
     banner: { js: "'use strict';" },
     // As in the server's bundle, names stay and lines are short, so that stack traces can be read.
     minifyWhitespace: true,

@@ -4,6 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { OLDEST_NODE } from '../workspace.mjs';
 import { importSharedPackages } from './bundle-shared-packages.mjs';
 import { bundledPackages } from './bundled-packages.mjs';
 import { deferredModules } from './deferred-modules.mjs';
@@ -56,7 +57,7 @@ export async function bundleServer(installed) {
     entryNames: '[name]',
     bundle: true,
     platform: 'node',
-    target: 'node26.2',
+    target: `node${OLDEST_NODE}`,
     absWorkingDir: ROOT,
     logLevel: 'warning',
   };

@@ -6,6 +6,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { build } from 'esbuild';
+import { OLDEST_NODE } from '../workspace.mjs';
 import { builtInModules } from './built-in-modules.mjs';
 import { bundledPackages } from './bundled-packages.mjs';
 import { writeGenerated } from './generated-files.mjs';
@@ -32,7 +33,7 @@ async function bundleSharedPackage(name) {
     bundle: true,
     format: 'cjs',
     platform: 'node',
-    target: 'node26.2',
+    target: `node${OLDEST_NODE}`,
     banner: { js: "'use strict';" },
     // Names stay, and lines are short, so that stack traces can be read.
     minifyWhitespace: true,

@@ -2,12 +2,12 @@
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, version } from 'esbuild';
-import { ROOT } from '../workspace.mjs';
+import { OLDEST_NODE, ROOT } from '../workspace.mjs';
 import { writeGenerated } from './generated-files.mjs';
 
 /** These packages are only bundled, straight from their source. */
 const BUNDLED = ['packages/grevy', 'packages/monitor'];
-const OPTIONS = { target: 'node26.2', sourcemap: true, sourcesContent: false, charset: 'utf8' };
+const OPTIONS = { target: `node${OLDEST_NODE}`, sourcemap: true, sourcesContent: false, charset: 'utf8' };
 const COMPILER = JSON.stringify([version, OPTIONS]);
 
 /** @returns whether every file has compiled; esbuild prints the errors */

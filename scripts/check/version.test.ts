@@ -26,3 +26,27 @@ it.each([
   expect(found).not.toEqual([]);
   expect(found.filter(({ version }) => version !== VERSION)).toEqual([]);
 });
+
+const ENGINES: string = JSON.parse(readText('package.json')).engines.node;
+const [NODE_MAJOR, NODE_MINOR] = ENGINES.match(/\d+/g);
+const CONTAINERS_AND_WORKFLOWS = [
+  ...['Dockerfile', '.github/workflows/ci.yml', ...USER_PAGES],
+  ...['examples', 'packages/grevy/template'].flatMap((folder) => filesBelow(folder, /^Dockerfile$|\.ya?ml$/)),
+];
+
+it.each([
+  ['the manifests', MANIFESTS, /"node": "(.*)"/g, ENGINES],
+  [
+    'the launcher',
+    ['packages/grevy/bin/launch.js'],
+    /OLDEST_NODE = \[(.*)\]/g,
+    `${NODE_MAJOR}, ${NODE_MINOR}`,
+  ],
+  ['new projects', ['packages/protocol/src/grevy-version.ts'], /NODE_MAJOR = '(.*)'/g, NODE_MAJOR],
+  ['images and workflows', CONTAINERS_AND_WORKFLOWS, /\bnode(?::|-version: )(\d+)/g, NODE_MAJOR],
+])('the version of Node.js in %s is that of `engines`', (_, files, pattern, expected) => {
+  const found = versionsIn(files, pattern);
+
+  expect(found).not.toEqual([]);
+  expect(found.filter(({ version }) => version !== expected)).toEqual([]);
+});

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { transformSync } from 'esbuild';
 import { loadConfigFromFile, normalizePath } from 'vite';
 import { createVitest } from 'vitest/node';
-import { ROOT } from '../workspace.mjs';
+import { OLDEST_NODE, ROOT } from '../workspace.mjs';
 import { withSwitches } from './mutants.mjs';
 
 /** A test that fails later than this may have waited for something in vain, whatever its message says. */
@@ -29,7 +29,7 @@ function plant(mutants) {
     const built = join(ROOT, file.replace('/src/', '/dist/').replace(/\.ts$/, '.js'));
     if (!existsSync(built)) continue;
     originals.set(built, readFileSync(built));
-    writeFileSync(built, transformSync(source, { loader: 'ts', target: 'node26.2' }).code);
+    writeFileSync(built, transformSync(source, { loader: 'ts', target: `node${OLDEST_NODE}` }).code);
   }
   return { name: 'mutants', enforce: 'pre', load: (path) => sources.get(path) };
 }

@@ -4,6 +4,7 @@ import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFile
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { build } from 'esbuild';
+import { OLDEST_NODE } from '../workspace.mjs';
 import { bundledPackages } from '../build/bundled-packages.mjs';
 import { LICENCE_FILES, SEPARATE_PACKAGES } from '../build/copy-licence.mjs';
 import { GREVY_DIST, LIBRARIES, ROOT } from '../build/libraries.mjs';
@@ -44,7 +45,7 @@ async function packSeparatePackage(folder) {
       splitting: true,
       format: 'esm',
       platform: 'node',
-      target: 'node26.2',
+      target: `node${OLDEST_NODE}`,
       alias: { '@grevy/connectors': 'grevy/connectors' },
       external: ['grevy', ...Object.keys(dependencies)],
       metafile: true,

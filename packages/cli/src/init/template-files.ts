@@ -2,6 +2,7 @@
 import { modelTypesOf } from '@grevy/bpmn/data-flow';
 import { parseContract } from '@grevy/gateway/model-check/contract/read-contract';
 import { modelDataOf, readModels } from '@grevy/gateway/model-check/read-models';
+import { NODE_MAJOR } from '@grevy/protocol/grevy-version';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ORDER_PROCESS } from '../example/order-process.js';
@@ -18,8 +19,9 @@ export async function templateFiles(grevyFolder: string, name: TemplateName): Pr
   for (const part of ['shared', name]) {
     const root = join(grevyFolder, 'template', part);
     for (const path of await filesBelow(root, '')) {
+      const text = await readFile(join(root, path), 'utf8');
       // npm leaves some hidden files out of a package, so a template has `_gitignore` for `.gitignore`.
-      files.set(path.replace(/^_/, '.'), await readFile(join(root, path), 'utf8'));
+      files.set(path.replace(/^_/, '.'), text.replaceAll('NODE_MAJOR', NODE_MAJOR));
     }
   }
   return files.set('grevy-types.d.ts', await typesOf(files));

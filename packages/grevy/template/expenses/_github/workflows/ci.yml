@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: NODE_MAJOR
           cache: npm
       - run: npm ci
       - run: npm run check
