@@ -1,4 +1,4 @@
-// The Java client 8.9 over REST, unmodified: what a service that uses it does from the first deployment to a repair.
+// The Java client 8.10 over REST, unmodified: what a service that uses it does from the first deployment to a repair.
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DriverProcess } from '@grevy/test-support/clients/driver-process';
 import { chargeProcess } from '@grevy/test-support/models/charge-process';

@@ -47,7 +47,12 @@ export async function execute(
   }
 }
 
-/** One call at a time, because Maven does not lock its local repository. */
+/**
+ * One call at a time, because Maven does not lock its local repository. Everything comes from Maven Central, although the POMs of
+ * some dependencies name further repositories.
+ */
 export function maven(args: readonly string[], cwd: string): Promise<void> {
-  return withFileLock(join(CACHE, 'maven.lock'), () => execute('mvn', ['-B', '-q', ...args], cwd));
+  return withFileLock(join(CACHE, 'maven.lock'), () =>
+    execute('mvn', ['-B', '-q', '--ignore-transitive-repositories', ...args], cwd),
+  );
 }

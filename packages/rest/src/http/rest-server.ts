@@ -53,7 +53,7 @@ import { sendFile } from './downloads.js';
 import { EventStreams } from './event-streams.js';
 import { GracefulShutdown } from './graceful-shutdown.js';
 import { locationOf, withoutContextPath } from './location.js';
-import { currentPathOf, readableTo } from './older-clients.js';
+import { currentPathOf, readableTo } from './java-clients.js';
 import { Pages } from './pages.js';
 import { isFromThisMachine, peerOf } from './peer.js';
 import { withoutPhysicalTenant } from './physical-tenant.js';

@@ -6,7 +6,7 @@
   <artifactId>java-rest-client-driver</artifactId>
   <version>1</version>
   <properties>
-    <client.version>8.9.0</client.version>
+    <client.version>8.10.7</client.version>
     <driver.directory>target</driver.directory>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

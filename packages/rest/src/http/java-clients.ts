@@ -1,12 +1,12 @@
 /**
- * Adapts paths and responses for older Java clients. The client 8.5 calls its few operations below `/v1`. Clients up to 8.7 reject
+ * Adapts paths and responses for Camunda's Java clients. The client 8.5 calls its few operations below `/v1`. Clients up to 8.7 reject
  * a topology with the fields of later versions. Clients up to 8.8 expect no body after the deletion of a resource. Clients up to
- * 8.9 expect numeric process keys even for a decision that was evaluated outside a process.
+ * 8.10 expect numeric process keys even for a decision that was evaluated outside a process.
  */
 import type { RestResponse } from '../response.js';
 import type { Operation } from '../operation.js';
 
-const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.(\d)\./;
+const JAVA_CLIENT = /^(camunda|zeebe)-client-java\/8\.(\d+)\./;
 /** The value that records use for a missing key. */
 const NO_KEY = '-1';
 const PATH_OF_8_5 = /^\/v1(?=\/topology$|\/user-tasks\/\d+(\/(assignment|assignee|completion))?$)/;
@@ -29,7 +29,7 @@ export function readableTo(
   if (response === undefined || minorVersion === undefined) return response;
   if (path === '/topology' && Number(minorVersion) < 8)
     return JSON.parse(JSON.stringify(response, TOPOLOGY_FIELDS_OF_8_7)) as object;
-  if (path === '/resources/{resourceKey}/deletion') return minorVersion === '9' ? response : undefined;
+  if (path === '/resources/{resourceKey}/deletion') return Number(minorVersion) < 9 ? undefined : response;
   if (!path.startsWith('/decision-instances/')) return response;
   if (!('items' in response) || !Array.isArray(response.items)) return withKeys(response);
   return { ...response, items: (response.items as readonly object[]).map(withKeys) };
