@@ -57,12 +57,16 @@ export async function clusterUnderLoad(release: string | undefined, pauseMs?: nu
   await deliveries.start();
   const notes = () =>
     exportedNotes([...cluster.ports.keys()].map((nodeId) => exported(nodeId, cluster.directory)));
-  return { cluster, deliveries, notes };
+  return { cluster, gateway, deliveries, notes };
 }
 
-/** Restarts a broker as this version or as a release. It leads again, and the others have to read what it writes. */
 export async function restart(cluster: RunningCluster, nodeId: number, release?: string) {
   expect(await cluster.stopBroker(nodeId)).toBe(0);
+  return startAndLead(cluster, nodeId, release);
+}
+
+/** Starts a broker as this version or as a release. It leads again, and the others have to read what it writes. */
+export async function startAndLead(cluster: RunningCluster, nodeId: number, release?: string) {
   const broker = await cluster.startBroker(nodeId, release);
   const calls = new GatewayCalls(broker.address);
   const leader = async () => {
@@ -81,7 +85,7 @@ export function expectAllReadable(cluster: RunningCluster): void {
   for (const nodeId of cluster.running) expect(cluster.broker(nodeId).output()).not.toMatch(UNREADABLE);
 }
 
-/** The feature levels that these partitions have stored, as their leaders announce them. Leaders of 1.7.0 announce none. */
+/** The feature levels that these partitions have stored, as their leaders announce them. */
 export function storedFeatureLevels(cluster: RunningCluster, partitionIds: readonly number[]) {
   return askServer(join(cluster.directory, String(cluster.running[0]), 'nats'), async (connection) => {
     const levels = new Map<number, number | undefined>();
@@ -97,13 +101,17 @@ export function storedFeatureLevels(cluster: RunningCluster, partitionIds: reado
 const readModelsOf = (cluster: RunningCluster, nodeId: number) =>
   join(cluster.directory, String(nodeId), 'read-model');
 
-/** The ended instances in a broker's own files, whoever would answer a search. */
+/** The ended instances in a broker's own files, whoever would answer a search. Those of the unretried clients keep changing. */
 export function endedInstancesOn(cluster: RunningCluster, nodeId: number): number {
   let count = 0;
   for (let partitionId = 1; partitionId <= PARTITIONS; partitionId += 1) {
     const database = connect(join(readModelsOf(cluster, nodeId), String(partitionId), 'read-model.db'), true);
     count += Number(
-      database.prepare('SELECT count(*) AS n FROM processInstances WHERE state > 0').get()?.['n'],
+      database
+        .prepare(
+          "SELECT count(*) AS n FROM processInstances WHERE state > 0 AND process NOT IN (SELECT id FROM processes WHERE processId GLOB 'at-*-gateway')",
+        )
+        .get()?.['n'],
     );
     database.close();
   }
