@@ -1,5 +1,5 @@
 // The areas of the end-to-end tests, each a folder here, with the paths whose change selects it. An area names the code that
-// its tests are about. Code that merely runs in them, as the engine does in all, is covered by the core.
+// its tests are about. Code that merely runs in them, as the engine does in all, is covered by the laws.
 const inPackage = (name, ...folders) => folders.map((folder) => `packages/${name}/src/${folder}`);
 
 export const AREAS = {
@@ -117,16 +117,21 @@ export const AREAS = {
   'test-tools': ['packages/testing'],
 };
 
-/** Every run of CI has these. The two clusters under load come first and last, because together they starve two cores. */
-export const CORE = [
-  'e2e/scaling/journey.test.ts',
-  'e2e/install/grevy.test.ts',
-  'e2e/clients/java-client-8.5.test.ts',
-  'e2e/durability/durability.test.ts',
-  'e2e/history/long-history.test.ts',
-  'e2e/pages/tasklist.test.ts',
-  'e2e/manual/application.test.ts',
-  'e2e/manual/provider/application.test.ts',
-  'e2e/released/older-data.test.ts',
-  'e2e/released/rolling-upgrade.test.ts',
+/** The tests of the laws that the manual promises. Every run of CI has them, whatever has changed. */
+export const LAWS = {
+  'the explorer': 'packages/simulator/test/explorer.system.test.ts',
+  'failovers, under simulated faults': 'e2e/simulation/failovers.test.ts',
+  "failovers, with Camunda's clients": 'e2e/failover/unretried-clients.test.ts',
+  'closing workers': 'e2e/clients/closing-workers.test.ts',
+  exporters: 'e2e/exporters/exporter-law.test.ts',
+  durability: 'e2e/durability/durability.test.ts',
+  'the upgrade': 'e2e/released/rolling-upgrade.test.ts',
+  'a Java client': 'e2e/clients/java-client-8.5.test.ts',
+};
+
+/** These slow files repeat other tests or rarely find anything, so CI runs them only for a change that affects them. */
+export const OUTSIDE_ROTATION = [
+  /\/provider\//,
+  /^e2e\/install\/(git-url|folder-of-clone|projects)\./,
+  /^e2e\/(clients\/small-workers|history\/long-history|manual\/examples|scaling\/journey)\./,
 ];

@@ -23,6 +23,17 @@ function changedSince(base) {
   return tracked && [...tracked, ...git('ls-files', '--others', '--exclude-standard')];
 }
 
+/** A clean clone of main cannot tell which commits are new, so those of this many hours before the last one count as new. */
+const RECENT_HOURS = 6;
+
+/** The change against main, or the recent commits if there is none; undefined without the history. */
+export function recentlyChangedFiles() {
+  const changed = changedFiles();
+  if (changed?.length > 0) return changed;
+  const beforeSeconds = Number(git('log', '-1', '--format=%ct')?.[0]) - RECENT_HOURS * 3600;
+  return changedSince(git('rev-list', '-1', '--first-parent', `--min-age=${beforeSeconds}`, 'HEAD')?.[0]);
+}
+
 /** The change against `GREVY_BASE`, or against the commit at which this branch left main; undefined without that history. */
 export function changedFiles() {
   const given = process.env.GREVY_BASE;

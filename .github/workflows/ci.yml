@@ -17,7 +17,7 @@ concurrency:
 
 jobs:
   linux:
-    name: Gate and shard ${{ matrix.shard }}
+    name: Laws and shard ${{ matrix.shard }}
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:

@@ -19,7 +19,12 @@ import { useFeatures } from './used-features.js';
 
 const ARCHIVES = fileURLToPath(new URL('installations/', import.meta.url));
 const RELEASE_TO_STORE = process.env['GREVY_STORE_RELEASE'];
-const COMMITS = (await readdir(ARCHIVES)).map((name) => name.replace('.tar.gz', ''));
+const OLDEST_AND_NEWEST = ['194e4764', '8b978b10'];
+/** CI has time for two archives. Every other run opens them all. */
+const COMMITS =
+  process.env['CI'] && !process.env['GREVY_RELEASE_TEST']
+    ? OLDEST_AND_NEWEST
+    : (await readdir(ARCHIVES)).map((name) => name.replace('.tar.gz', ''));
 const WITHOUT_CHECKSUMS = ['194e4764', '6cc835fd', 'b0bb97ba'];
 const COMPLETED = 2;
 const WAITING = 4;

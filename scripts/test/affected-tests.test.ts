@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { AREAS, CORE } from '../../e2e/areas.mjs';
+import { AREAS, LAWS } from '../../e2e/areas.mjs';
 import { ROOT } from '../workspace.mjs';
 import { affectedTests, nearestTests, needsBundle } from './affected-tests.mjs';
 import { LONG_RUNS } from './long-runs.mjs';
@@ -16,7 +16,7 @@ describe('the table of areas', () => {
   });
 
   test('names only paths that exist', () => {
-    const paths = [...Object.values(AREAS).flat(), ...CORE, ...Object.keys(LONG_RUNS)];
+    const paths = [...Object.values(AREAS).flat(), ...Object.values(LAWS), ...Object.keys(LONG_RUNS)];
 
     expect(paths.filter((path) => !existsSync(join(ROOT, path)))).toEqual([]);
   });

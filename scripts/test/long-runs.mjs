@@ -23,6 +23,7 @@ export const LONG_RUNS = {
   'e2e/history/huge-erasure.test.ts': { GREVY_ERASED_CASES: 50_000 },
   'e2e/install/platforms.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/install/release.test.ts': { GREVY_RELEASE_TEST: 'true' },
+  'e2e/released/stored-installations.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/exporters/secured-kafka.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/manual/provider/keycloak.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/security/keycloak.test.ts': { GREVY_RELEASE_TEST: 'true' },

@@ -1,4 +1,4 @@
-// `npm run test:times`: records the times of the files that have passed in this checkout, by which the shards are balanced.
+// `npm run test:times`: records the times of the files that have passed in this checkout, by which CI selects files.
 import { recordMeasurements } from './test-times.mjs';
 
 const { measured, unknown } = recordMeasurements();

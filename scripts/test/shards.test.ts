@@ -1,14 +1,16 @@
 import { readText } from '@grevy/test-support/repository/repository';
 import { expect, test } from 'vitest';
-import { balance, CORE_OF_TIER, filesOfShard, SHARDS } from './shards.mjs';
+import { LAWS } from '../../e2e/areas.mjs';
+import { balance, filesOfShard, SHARDS } from './shards.mjs';
 import { updatedTimes } from './test-times.mjs';
 import { filesOfArea, testFiles } from './tiers.mjs';
 
-test('every system and end-to-end file is in the gate or in exactly one shard', () => {
-  const filesOf = (tier) => [...CORE_OF_TIER[tier], ...SHARDS.flatMap((shard) => filesOfShard(tier, shard))];
+test('every system and end-to-end file is in every run or in exactly one shard', () => {
+  const inShards = ['system', 'e2e'].flatMap((tier) => SHARDS.flatMap((shard) => filesOfShard(tier, shard)));
 
-  expect(filesOf('system').sort()).toEqual(testFiles('system'));
-  expect([...filesOf('e2e'), ...filesOfArea('journeys')].sort()).toEqual(testFiles('e2e'));
+  expect([...Object.values(LAWS), ...filesOfArea('journeys'), ...inShards].sort()).toEqual(
+    [...testFiles('system'), ...testFiles('e2e')].sort(),
+  );
 });
 
 test('the shards get equal times, whatever the order of the files', () => {

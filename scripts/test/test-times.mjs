@@ -8,6 +8,11 @@ import { testFiles } from './tiers.mjs';
 const RECORDED = join(ROOT, 'scripts/test/test-times.json');
 const MEASURED = join(ROOT, '.cache/measured-test-times.jsonl');
 
+/** A file without a recorded time counts as an average one. */
+const DEFAULT_SECONDS = 35;
+
+export const secondsIn = (times) => (path) => times[path] ?? DEFAULT_SECONDS;
+
 export const recordedTimes = () => JSON.parse(readFileSync(RECORDED, 'utf8'));
 
 /** @param files results, each with its `path` and its `seconds` */

@@ -15,7 +15,7 @@ function filesBelow(folder) {
   });
 }
 
-function tierOf(path) {
+export function tierOf(path) {
   if (path.startsWith('scripts/')) return 'check';
   if (path.startsWith('e2e/')) return 'e2e';
   return path.endsWith('.system.test.ts') ? 'system' : 'unit';
