@@ -99,7 +99,8 @@ function createAgent(protocol: string, pool: PoolOptions): Agent {
  * because it cannot give the proxy the address that the guard has checked.
  */
 function secured(tunnel: Socket, connect: (options: object) => Socket | undefined): Socket | undefined {
-  const socket = connect({ socket: Duplex.from({ readable: tunnel, writable: tunnel }) });
+  // The type declarations of `Duplex.from` lack the pair of Node.js streams that its documentation names.
+  const socket = connect({ socket: Duplex.from({ readable: tunnel, writable: tunnel } as never) });
   // The agent unrefs an idle connection so that the process can exit, and a plain stream would not pass that on.
   return socket && Object.assign(socket, { ref: () => tunnel.ref(), unref: () => tunnel.unref() });
 }
