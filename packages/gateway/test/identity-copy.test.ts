@@ -65,16 +65,6 @@ it('gets only the removed member, keeps its users, and leaves the earlier versio
   expect(before.data.memberships).toHaveLength(copy.version.data.memberships.length + 1);
 });
 
-it('gives a gateway of 1.7 all entries after a deletion, and no field that it cannot read', () => {
-  const leader = leaderWithMembers(3);
-  const query = { ...leader.update().nextQuery, hasMore: false };
-  expect(leader.answer(query).entries).toEqual([]);
-  leader.changeMember('REMOVE_ENTITY', 'sales', 'u1');
-
-  const { entries, deletedIds, generation } = leader.answer(query);
-  expect([entries.length, deletedIds, generation === query.generation]).toEqual([6, [], false]);
-});
-
 it('continues after a deletion between two pages', () => {
   const leader = leaderWithMembers(2);
   for (let index = 0; index < 100; index++)

@@ -1,7 +1,6 @@
 /**
  * Encodes the assignment of a predefined ("ready") role to an owner, as partition 1 stores it (ADR 205). It is stored as an
- * authorization with a special resource type. An older gateway ignores such an authorization, whereas it would fail to read a new
- * kind of entity.
+ * authorization with a special resource type.
  */
 import {
   type AuthorizationValue,

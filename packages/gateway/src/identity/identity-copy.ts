@@ -84,7 +84,6 @@ export class IdentityCopy {
       this.#entries.set(entity.type, ofType.set(idOfEntity(entity), { entity, creationKey }));
       this.#changedTypes.add(entity.type);
     }
-    // In a query, `hasMore` asks for `deletedIds`.
-    this.#nextQuery = { generation, lastKey, entries: [], hasMore: true, deletedIds: [] };
+    this.#nextQuery = { generation, lastKey, entries: [], hasMore: false, deletedIds: [] };
   }
 }

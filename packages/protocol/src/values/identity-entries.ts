@@ -109,15 +109,8 @@ export const identitySetup = object((field) => ({
   restoreToken: field.string('', STORED_ONLY_SINCE_HARDENING),
   /** In a REMEMBERED event, the IDs of the configured initial entries (users, roles and so on) that must not be created again. */
   rememberedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /**
-   * Whether the APPLY command grants the predefined role `starter`. A command with this flag is accepted only once all brokers
-   * support it, because a leader of version 1.1 would store the role without its permissions.
-   */
+  /** Nothing sets or reads these two fields, but stored logs have them. */
   grantsStarter: field.boolean(false, STORED_ONLY_SINCE_1_2),
-  /**
-   * Whether the APPLY command grants the predefined role `support`. A command with this flag is accepted only once all brokers
-   * support it, because a leader of version 1.5 does not know that role.
-   */
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
   /** Whether the restore token stays unused, because a further APPLY command with more of the initial data needs it. */
   keepsToken: field.boolean(false, STORED_ONLY_SINCE_2_0),
@@ -125,7 +118,7 @@ export const identitySetup = object((field) => ({
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 
 export const identitySetupIntents = {
-  /** This command has only the initial entries that are missing from the gateway's copy of the identity data. */
+  /** Only stored logs have this command, with the initial entries that were missing. It is processed like APPLY. */
   INITIALIZE: command(0),
   INITIALIZED: event(1),
   /**
@@ -151,10 +144,7 @@ export const identityQuery = object((field) => ({
   /** The key of the newest change that the gateway's copy of the identity data contains. */
   lastKey: field.key(NO_KEY),
   entries: field.listOf(identityEntry),
-  /**
-   * In a result, whether another page follows. In a query, whether the gateway can read `deletedIds`. That has no field of its own,
-   * because a leader of version 1.7 ignores this one, but could not decode a new one.
-   */
+  /** In a result, whether another page follows. */
   hasMore: field.boolean(false),
   /** The IDs of all entries that were deleted since the query's generation. The gateway removes them before it adds `entries`. */
   deletedIds: field.identifiers(STORED_ONLY_SINCE_2_0),

@@ -18,9 +18,7 @@ export function queryIdentities(
   const { lastChangeKey, lastDeletionKey } = identities.summary;
   const prefix = `${leadership}/`;
   const generation = `${prefix}${lastDeletionKey}`;
-  const mayContinue =
-    query.generation === generation || (query.hasMore && query.generation.startsWith(prefix));
-  const deleted = mayContinue
+  const deleted = query.generation.startsWith(prefix)
     ? identities.deletedAfter(Number(query.generation.slice(prefix.length)))
     : undefined;
   const entries: IdentityEntry[] = [];
