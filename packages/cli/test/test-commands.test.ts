@@ -36,6 +36,13 @@ describe('grevy simulate', () => {
   const failingAfter = (tasks: number) => chain([...Array(tasks).fill(TASK), 'endEvent error=LOST']);
   const simulate = (flags: string) => grevy(`simulate p.bpmn ${flags}`);
 
+  it('quotes the name of a file in the command that repeats a path', async () => {
+    inFolderWith({ 'Claim(1).bpmn': failingAfter(1) });
+    expect((await grevy('simulate Claim(1).bpmn --paths 1')).output).toContain(
+      "|Repeat it: grevy simulate 'Claim(1).bpmn' --seed 1",
+    );
+  });
+
   it('passes a model without problems, and notes what it has not reached', { tags: 'long' }, async () => {
     const condition = 'modulo(n, 9973) = 4711 and n > 1000000';
     inFolderWith({

@@ -133,9 +133,9 @@ describe('deployed files', () => {
     expect(Buffer.from(await response.arrayBuffer())).toEqual(bytes);
   });
 
-  it('returns a form by its key', async () => {
+  it('returns a form by its key, without its byte order mark', async () => {
     const schema = JSON.stringify({ id: 'details', type: 'default', components: [] });
-    const [{ form }] = (await deploy(schema, 'details.form')).deployments;
+    const [{ form }] = (await deploy(`\uFEFF${schema}`, 'details.form')).deployments;
     expect((await get(`/forms/${form.formKey}`)).body).toMatchObject({
       formId: 'details',
       version: 1,

@@ -1,4 +1,5 @@
 /** `grevy import apply`: loads a bundle into a server, which stays on hold (spec 37 §4). */
+import { shellWord } from '@grevy/api/shell-word';
 import { applyBundle, type ApplyResult, openBundle } from '@grevy/import';
 import { counted } from '../terminal/counted.js';
 import type { FlagValues } from '../terminal/flag-options.js';
@@ -47,12 +48,12 @@ function formatOutcome(
           ? ''
           : ` An earlier attempt had imported ${unchangedHierarchies.toLocaleString('en')} of the instances.`;
       const same = [
-        ...(options.skip === undefined ? [] : [` --skip ${options.skip}`]),
-        ...(options.accept === undefined ? [] : [` --accept ${options.accept.join(',')}`]),
+        ...(options.skip === undefined ? [] : [` --skip ${shellWord(options.skip)}`]),
+        ...(options.accept === undefined ? [] : [` --accept ${shellWord(options.accept.join(','))}`]),
       ];
       return (
         `Imported ${counted(hierarchies, 'root instance')}, ${counted(resources, 'resource')} and ${counted(messages, 'message')}.${earlier}\n` +
-        `The server is on hold. Next: grevy import verify ${folder}${same.join('')}`
+        `The server is on hold. Next: grevy import verify ${shellWord(folder)}${same.join('')}`
       );
     }
   }

@@ -1,4 +1,5 @@
 /** Writes a bundle of exported data for `grevy import read` and `grevy export`, and prints the progress and the result. */
+import { shellWord } from '@grevy/api/shell-word';
 import { type BundleDescription, type DocumentSource, type SourceReading, writeBundle } from '@grevy/import';
 import { counted } from '../terminal/counted.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
@@ -45,7 +46,7 @@ export function printWrittenBundle(
     formatBundle(bundle),
     ...source.findings.map(({ kind, reason, remedy }) => `${kind}: ${reason} ${remedy}`),
     ...advice,
-    `Next: grevy import check ${directory}`,
+    `Next: grevy import check ${shellWord(directory)}`,
   ];
   printResult(options, lines.join('\n'), {
     directory,

@@ -1,6 +1,7 @@
 /** The file of a definition as it was deployed. */
 import { inflateRawSync } from 'node:zlib';
 import { type Access, hasAccessToTenant, isPermitted, type Permission } from '@grevy/protocol';
+import { lossyText } from '@grevy/protocol/text';
 import { xmlText } from '@grevy/xml';
 import type { ResourceRow } from '../entities/resources/row.js';
 import type { Database } from '../storage/sqlite.js';
@@ -98,12 +99,17 @@ export function definitionResource(
       version: row.version,
       versionTag: row.versionTag ?? null,
       tenantId: row.tenantId,
-      content:
-        place === TABLES.forms || place === TABLES['linked-resources'] ? file.toString() : xmlText(file),
+      content: contentOf(file, place),
       ...(wantsBytes && { base64: file.toString('base64') }),
     };
   }
   return undefined;
+}
+
+function contentOf(file: Buffer, place: string): string {
+  // The decoder drops a byte order mark, which `JSON.parse` would reject.
+  if (place === TABLES.forms) return lossyText(file);
+  return place === TABLES['linked-resources'] ? file.toString() : xmlText(file);
 }
 
 /** The file of a deployed resource; undefined if it was deleted with its history. */

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { shellWord } from '@grevy/api/shell-word';
 import { type TemplateName, TEMPLATES } from '../../init/templates.js';
 import { writeProject } from '../../init/write-project.js';
 import { formatLines } from '../../terminal/format-text.js';
@@ -12,8 +13,7 @@ const GREVY_FOLDER = fileURLToPath(new URL('../', import.meta.url));
 export async function init(folder: string, template: TemplateName): Promise<void> {
   const files = await writeProject(folder, GREVY_FOLDER, template);
   const { nextStep, nextCommands } = TEMPLATES[template];
-  const enter =
-    resolve(folder) === process.cwd() ? [] : [`cd ${/^[\w./-]+$/.test(folder) ? folder : `"${folder}"`}`];
+  const enter = resolve(folder) === process.cwd() ? [] : [`cd ${shellWord(folder)}`];
   const lines = (items: readonly string[]): string => items.map((item) => `  ${item}\n`).join('');
   // `pnpm init` names pnpm in `devEngines`, and npm rejects every command in such a project.
   const manager = existsSync(join(folder, 'pnpm-lock.yaml')) ? 'pnpm' : 'npm';

@@ -1,4 +1,5 @@
 /** `grevy simulate FILE…`: tries many paths through processes, and reports what can go wrong on them. */
+import { shellWord } from '@grevy/api/shell-word';
 import { findModelFiles } from '@grevy/client';
 import { basename } from 'node:path';
 import {
@@ -46,7 +47,8 @@ export async function simulate(paths: readonly string[], options: SimulateOption
   const files = await readResources(models);
   const settings = { messageTtlMs, contract: await loadContract(models) };
   if (seed !== undefined) return showPath(files, seed, settings, options);
-  const command = `grevy simulate ${paths.join(' ')}${messageTtlMs === 0 ? '' : ` --message-ttl ${options.messageTtl}`}`;
+  const ttlWords = messageTtlMs === 0 ? [] : ['--message-ttl', options.messageTtl];
+  const command = ['grevy', 'simulate', ...paths, ...ttlWords].map(shellWord).join(' ');
   const {
     findings,
     notReached,

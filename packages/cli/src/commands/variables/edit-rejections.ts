@@ -1,13 +1,14 @@
 /** Rewords the rejections of corrections and edits in terms of command-line options. */
+import { shellWord } from '@grevy/api/shell-word';
 import { formatCorrectionReason, isOverridable, type OptionSyntax } from '@grevy/protocol/correction-words';
 import { RestFailure } from '../../rest/rest-client.js';
 
 const FLAG_SYNTAX: OptionSyntax = {
-  refresh: (names) => names.map((name) => `--refresh ${name}`).join(' '),
+  refresh: (names) => names.map((name) => `--refresh ${shellWord(name)}`).join(' '),
   scope: (elementId) => `--variable-scope ${elementId}`,
   force: '--force',
   noRefresh: '--no-refresh-copies',
-  set: (path) => `--set '${path}=VALUE'`,
+  set: (path) => `--set ${shellWord(`${path}=VALUE`)}`,
   skipJob: '"grevy end-job KEY"',
 };
 
