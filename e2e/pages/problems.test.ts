@@ -142,7 +142,7 @@ describe.skipIf(CHROMIUM === undefined)('the home page and the alerts', () => {
     await start('review', 3);
     await reportConnector('SASL authentication failed.');
     const alerts = [
-      'Connector down – ship – start',
+      'Connector misses events – ship – start',
       'Failing jobs – charge – charge',
       'Growing backlog – print – print',
       'Growing backlog – ship – ship',

@@ -102,8 +102,8 @@ export const PROBLEM_WORDS: Readonly<Record<ProblemKind, KindWords>> = {
   },
   'inbound-connectors': {
     title: 'Inbound connectors',
-    counted: ['connector that is down', 'connectors that are down'],
-    describe: ({ errorMessage = 'The connector is down.' }) => errorMessage,
+    counted: ['connector that misses events', 'connectors that miss events'],
+    describe: ({ errorMessage = 'The connector is down, or cannot read its events.' }) => errorMessage,
   },
   server: {
     title: 'Server',

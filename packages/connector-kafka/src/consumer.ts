@@ -4,7 +4,6 @@
  * Invariant: a message's offset is committed only after the engine has accepted the message, and no later message of its
  * partition is delivered before that.
  */
-import { isUtf8 } from 'node:buffer';
 import {
   ConnectorError,
   type InboundConnector,
@@ -15,6 +14,7 @@ import {
   type JsonValue,
   messageOf,
   parseJson,
+  readText,
 } from '@grevy/connectors';
 import type { Admin, Consumer, EachMessagePayload, Kafka, KafkaMessage } from 'kafkajs';
 import { CLIENT_CREDENTIALS, CLIENT_INPUTS, clientSettingsOf, propertyOf } from './client-settings.js';
@@ -145,7 +145,7 @@ class TopicReader {
     try {
       const onBinary = (part: string): void =>
         this.context.log.warn(
-          `${part} at offset ${message.offset} of partition ${partition} of ${topic} is not UTF-8, and is read as null.`,
+          `${part} at offset ${message.offset} of partition ${partition} of ${topic} is not text in UTF-8 or in its declared charset, and is read as null.`,
         );
       await this.context.correlate(eventOf(message, onBinary));
     } catch (error) {
@@ -162,12 +162,20 @@ class TopicReader {
 
 /** Converts a message. A binary part becomes null and does not stop the consumer, because models often use only the other parts. */
 function eventOf({ key, value, headers = {} }: KafkaMessage, onBinary: (part: string) => void): JsonObject {
-  const textOf = (bytes: Buffer | string | null | undefined, part: string): string | null => {
-    if (!Buffer.isBuffer(bytes) || isUtf8(bytes)) return bytes?.toString() ?? null;
-    onBinary(part);
-    return null;
+  const textOf = (
+    bytes: Buffer | string | null | undefined,
+    part: string,
+    contentType?: string,
+  ): string | null => {
+    try {
+      return Buffer.isBuffer(bytes) ? readText(bytes, contentType, part) : (bytes ?? null);
+    } catch {
+      onBinary(part);
+      return null;
+    }
   };
-  const rawValue = textOf(value, 'The value');
+  const [, contentType] = Object.entries(headers).find(([name]) => /^content-?type$/i.test(name)) ?? [];
+  const rawValue = textOf(value, 'The value', contentType?.toString());
   const texts = Object.entries(headers).map(([name, each]): [string, JsonValue] => [
     name,
     Array.isArray(each) ? each.map((one) => textOf(one, 'A header')) : textOf(each, 'A header'),

@@ -167,6 +167,18 @@ describe('the consumer', () => {
     expect(context.log.warn).toHaveBeenCalledWith(expect.stringContaining('The key at offset 10'));
   });
 
+  it.each([
+    ['a header', 'Köln', { 'Content-Type': Buffer.from('text/plain; charset=latin1') }],
+    ['its XML', '<?xml version="1.0" encoding="ISO-8859-1"?><a>Köln</a>', {}],
+  ])('reads a value in the charset that %s declares', async (_, text, headers) => {
+    const { consumer, context, stop, ended } = await joined({}, ['10', '10']);
+    const message = { offset: '10', key: null, value: Buffer.from(text, 'latin1'), headers };
+    await consumer.run.mock.lastCall[0].eachMessage({ topic: 'orders', partition: 0, message });
+    stop.abort();
+    await ended;
+    expect(context.correlate).toHaveBeenCalledWith(expect.objectContaining({ value: text }));
+  });
+
   it('sends heartbeats for a slow tombstone, and commits it before it stops', async () => {
     const { consumer, context, commits, stop, ended } = await joined({}, ['10', '10']);
     const [{ eachMessage }] = consumer.run.mock.lastCall;

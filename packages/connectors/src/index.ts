@@ -33,3 +33,4 @@ export type { ClientTls, HttpRequest, HttpResponse } from './network/http-messag
 export type { Network } from './network/network.js';
 export type { SecretMask } from './secrets/secret-mask.js';
 export { type ConnectorsOptions, type RunningConnectors, startConnectors } from './start-connectors.js';
+export { readText } from './text.js';

@@ -122,6 +122,10 @@ export const REJECTED_REPORT_RETRY_MS = 60_000;
 export const LAST_REPORT_TIMEOUT_MS = 1_000;
 /** The number of recent events that are reported for each listener. */
 export const MAX_REMEMBERED_EVENTS = 10;
+/** How long an event that a listener could not read is reported as a problem. */
+export const UNREADABLE_EVENT_PROBLEM_MS = 3_600_000;
+/** The first bytes of a body or a document, in which an XML declaration is looked for. */
+export const MAX_XML_DECLARATION_BYTES = 1_024;
 /** The first backoff before a failed listener is restarted. It doubles up to `MAX_LISTENER_RETRY_MS`. */
 export const FIRST_LISTENER_RETRY_MS = 1_000;
 export const MAX_LISTENER_RETRY_MS = 60_000;

@@ -1,9 +1,11 @@
-// Text in windows-1252, which some versions of Node.js decode as ISO-8859-1.
+// Text in other charsets than UTF-8, and responses that are no text at all.
 import { describe, expect, it } from 'vitest';
+import { JobReporter } from '../src/frame/job-report.js';
 import { eventOfEmail } from '../src/inbound/email/email-event.js';
 import { webhookRequestOf } from '../src/inbound/webhook/webhook-request.js';
 import { HttpResponse } from '../src/network/http-message.js';
 import { restResponseOf, statusError } from '../src/outbound/rest-response.js';
+import { UsedSecrets } from '../src/secrets/used-secrets.js';
 
 describe.each(['windows-1252', 'CP1252', 'ISO-8859-1'])('the charset %s', (charset) => {
   it('keeps its characters in an e-mail', async () => {
@@ -31,7 +33,7 @@ describe.each(['windows-1252', 'CP1252', 'ISO-8859-1'])('the charset %s', (chars
 
   it('keeps them in a form', async () => {
     const headers = { 'content-type': `application/x-www-form-urlencoded; charset=${charset}` };
-    const request = webhookRequestOf({ query: [], headers, bytes: Buffer.from('a=5+%80%26') });
+    const request = webhookRequestOf({ query: '', headers, bytes: Buffer.from('a=5+%80%26') });
 
     expect((await request.content()).body).toEqual({ a: '5 €&' });
   });
@@ -40,10 +42,35 @@ describe.each(['windows-1252', 'CP1252', 'ISO-8859-1'])('the charset %s', (chars
 describe('a response that is not UTF-8 and declares no charset', () => {
   const responseOf = (status: number) => new HttpResponse(status, '', [], Buffer.from('{"a":"ö"}', 'latin1'));
 
-  it('fails its job without a retry, which would repeat the request', async () => {
-    await expect(restResponseOf(responseOf(200), {})).rejects.toMatchObject({
+  async function reportWith(headers: Record<string, string>) {
+    const reporter = new JobReporter(headers, 3, 0, new UsedSecrets(undefined, '<default>', () => undefined));
+    return reporter.ofSuccess(await restResponseOf(responseOf(200), {}), true);
+  }
+
+  it.each([
+    [{}, {}],
+    [{ resultExpression: '={status: response.status, reason: reason}' }, { status: 200, reason: 'OK' }],
+    [{ resultExpression: '={id: if status = 201 then body.a else 0}' }, { id: 0 }],
+    [{ errorExpression: '=if response.status != 200 then bpmnError(response.body.a) else null' }, {}],
+  ])('completes a job that does not read it: %j', async (headers, variables) => {
+    expect(await reportWith(headers)).toEqual({ kind: 'completed', variables });
+  });
+
+  it.each([
+    { resultVariable: 'result' },
+    { resultExpression: '={a: body.a}' },
+    { resultExpression: '={a: response.body}' },
+    { resultExpression: '=response' },
+    { resultExpression: '={a: string(response)}' },
+    { resultExpression: '={a: get value(response, "bo" + "dy")}' },
+    { errorExpression: '=if body.a = "x" then bpmnError("x") else null' },
+  ])('fails a job that reads it, without a retry: %j', async (headers) => {
+    expect(await reportWith(headers)).toMatchObject({
+      kind: 'failed',
       retries: 0,
-      message: expect.stringContaining('documentReturnFormat.encoding'),
+      errorMessage: expect.stringMatching(
+        /^The response cannot be read: .* carried out.*documentReturnFormat.encoding/,
+      ),
     });
   });
 
@@ -57,4 +84,23 @@ describe('a response that is not UTF-8 and declares no charset', () => {
       variables: { response: { body: null } },
     });
   });
+});
+
+it.each([
+  ['its declaration', 'application/xml', 'ISO-8859-1', 'latin1'],
+  ['its declaration, whatever its type', 'text/plain', 'cp1250', 'latin1'],
+  ['its header before its declaration', 'text/xml; charset=utf-8', 'ISO-8859-1', 'utf8'],
+  ['UTF-8 if it wrongly declares UTF-16', 'text/xml', 'utf-16', 'utf8'],
+  ['UTF-8 if it wrongly declares ASCII', 'text/xml', 'US-ASCII', 'utf8'],
+])('reads XML by %s', async (_, type, declared, actual) => {
+  const xml = `<?xml version="1.0" encoding="${declared}"?><city>Köln</city>`;
+  const bytes = Buffer.from(xml, actual);
+  const response = new HttpResponse(200, 'OK', [['content-type', type]], bytes);
+  const request = webhookRequestOf({ query: '', headers: { 'content-type': type }, bytes });
+
+  expect([
+    response.text(),
+    (await restResponseOf(response, {})).body,
+    (await request.content()).body,
+  ]).toEqual([xml, xml, xml]);
 });

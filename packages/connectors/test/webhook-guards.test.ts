@@ -30,7 +30,7 @@ async function statusOf(
       webhookRequestOf({
         method,
         url: ADDRESS,
-        query: new URLSearchParams(query),
+        query,
         headers,
         bytes: Buffer.from(body),
       }),

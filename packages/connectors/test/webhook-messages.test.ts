@@ -2,7 +2,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import { ConnectorInputError } from '../src/errors.js';
 import { documentsOf, eventOf } from '../src/inbound/webhook/webhook-event.js';
-import { queryOf, webhookRequestOf } from '../src/inbound/webhook/webhook-request.js';
+import { webhookRequestOf } from '../src/inbound/webhook/webhook-request.js';
 import { rejectionOf, responseOf } from '../src/inbound/webhook/webhook-response.js';
 import { WebhookServer } from '../src/inbound/webhook/webhook-server.js';
 import { gatewayError, recordingLog, useVirtualTime } from './inbound-mocks.js';
@@ -12,7 +12,7 @@ const FORM = 'application/x-www-form-urlencoded';
 const MULTIPART = 'multipart/form-data; boundary=b';
 const requestOf = (type, body, headers = {}, query = '') =>
   webhookRequestOf({
-    query: new URLSearchParams(query),
+    query,
     headers: { 'content-type': type, ...headers },
     bytes: Buffer.from(body),
   });
@@ -26,6 +26,19 @@ it.each([
   ['text/plain', '{a', { kind: 'text', body: '{a' }],
   ['text/plain; charset=latin1', [0xe4], { kind: 'text', body: 'ä' }],
   [FORM, 'a=%E2%82%AC&a=%C3%A4&b=1', { kind: 'form', body: { a: ['€', 'ä'], b: '1' } }],
+  [FORM, 'charset=windows-1252&a=M%FCller', { kind: 'form', body: { charset: 'windows-1252', a: 'Müller' } }],
+  [FORM, 'a=%83e%83X&_charset_=Shift_JIS', { kind: 'form', body: { _charset_: 'Shift_JIS', a: 'テス' } }],
+  [
+    FORM,
+    [...Buffer.from('charset=latin1&a=ä', 'latin1')],
+    { kind: 'form', body: { charset: 'latin1', a: 'ä' } },
+  ],
+  [
+    `${FORM}; charset=utf-8`,
+    'charset=latin1&a=%C3%A4',
+    { kind: 'form', body: { charset: 'latin1', a: 'ä' } },
+  ],
+  [FORM, 'charset=utf-16&a=%C3%A4', { kind: 'form', body: { charset: 'utf-16', a: 'ä' } }],
   [
     'image/png',
     [0xff],
@@ -43,6 +56,7 @@ it.each([
   ['a compressed body', 415, requestOf('text/plain', 'a', { 'content-encoding': 'gzip' })],
   ['JSON that is not UTF-8', 400, requestOf('application/json', [0x22, 0xff, 0x22])],
   ['a form that is not UTF-8', 400, requestOf(FORM, 'a=%80')],
+  ['a form whose unescaped bytes are not UTF-8', 400, requestOf(FORM, [...Buffer.from('a=ä', 'latin1')])],
   ['text that is not what it declares', 400, requestOf('text/plain; charset=utf-8', [0xe4])],
   [
     'a field that is not UTF-8',
@@ -57,9 +71,28 @@ it.each([
   await expect(request.content()).rejects.toMatchObject({ status });
 });
 
-it('rejects a query that is not UTF-8', () => {
-  expect(queryOf('?name=J%C3%B6rg+100%').get('name')).toBe('Jörg 100%');
-  expect(() => queryOf('?name=J%F6rg')).toThrow('The query is not valid UTF-8.');
+it('reads a query in the charset that it names, or else as UTF-8', () => {
+  const nameIn = (query) => requestOf('', '', {}, query).parameters().get('name');
+  expect([nameIn('?name=J%C3%B6rg+100%'), nameIn('?name=J%F6rg&charset=latin1')]).toEqual([
+    'Jörg 100%',
+    'Jörg',
+  ]);
+  expect(() => nameIn('?name=J%F6rg')).toThrow('The query is not valid UTF-8.');
+});
+
+it('reads the fields of a multipart form in its charset, and keeps the charset of a file', async () => {
+  const form = formOf([
+    'name="a"\r\n\r\nä',
+    'name="_charset_"\r\n\r\nISO-8859-15',
+    'name="f"; filename="a.csv"\r\nContent-Type: text/csv; charset=cp1252\r\n\r\nä',
+    'name="g"; filename="b.csv"\r\nContent-Type: text/csv\r\n\r\nä',
+  ]);
+  const { body, documents } = await requestOf(MULTIPART, Buffer.from(form, 'latin1')).content();
+  expect([body.a, documents[2].contentType, documents[3].contentType]).toEqual([
+    'ä',
+    'text/csv; charset=windows-1252',
+    'text/csv',
+  ]);
 });
 
 it('stores neither a credential nor the folder of a file', async () => {

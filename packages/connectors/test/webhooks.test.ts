@@ -7,6 +7,7 @@ import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { BUILT_IN_INBOUND_CONNECTORS } from '../src/inbound/built-in-inbound-connectors.js';
 import { InboundRuntime } from '../src/inbound/inbound-runtime.js';
 import { WEBHOOK } from '../src/inbound/webhook/webhook.js';
+import { UNREADABLE_EVENT_PROBLEM_MS } from '../src/limits.js';
 import { SecretStore } from '../src/secrets/secret-store.js';
 import { gatewayError, recordingLog, useVirtualTime } from './inbound-mocks.js';
 import { mockHttpServer } from './mock-http-server.js';
@@ -463,5 +464,48 @@ describe('a path', () => {
       ['shop', 'shop'],
     ]);
     expect(newLines().filter((line) => line.includes('cannot be stored'))).toHaveLength(1);
+  });
+});
+
+describe('a request that cannot be read', () => {
+  const LATIN = Buffer.from('Köln', 'latin1');
+  const FORM = { 'content-type': 'application/x-www-form-urlencoded' };
+  const CSV = { 'content-type': 'text/csv' };
+
+  it.each([
+    ['a form', 'city=K%F6ln', FORM, {}],
+    ['a query', '', {}, { url: '/inbound/paid?city=K%F6ln' }],
+    ['JSON', '{', JSON_TYPE, {}],
+    ['text', LATIN, CSV, {}],
+  ])('is logged, and is a problem for an hour although the webhook is up: %s', async (_, ...request) => {
+    const { call, runtime, newLines, take } = await serving([
+      starts({ resultExpression: '={notice: request.body}' }),
+    ]);
+    newLines();
+
+    expect(await call(...request)).toMatchObject({ status: 400 });
+
+    expect([newLines(), take.mock.calls]).toEqual([[expect.stringMatching(/^warn: .*cannot be read/)], []]);
+    expect(await call()).toMatchObject({ status: 200 });
+    expect(runtime.listeners).toMatchObject([{ problem: undefined, eventProblem: having('400: The ') }]);
+    const later = vi
+      .spyOn(performance, 'now')
+      .mockReturnValue(performance.now() + UNREADABLE_EVENT_PROBLEM_MS);
+    onTestFinished(() => later.mockRestore());
+    expect(runtime.listeners).toMatchObject([{ eventProblem: undefined }]);
+  });
+
+  it('is no problem if its sender is not authenticated', async () => {
+    const { call, runtime } = await serving([starts(SIGNED)]);
+
+    expect(await call('{', JSON_TYPE)).toMatchObject({ status: 401 });
+    expect(runtime.listeners).toMatchObject([{ eventProblem: undefined }]);
+  });
+
+  it('is taken by a model that reads only its document', async () => {
+    const { call, store } = await serving([starts({ resultExpression: '={file: documents[1]}' })]);
+
+    expect(await call(LATIN, CSV)).toMatchObject({ status: 200 });
+    expect(store).toHaveBeenCalledWith(expect.objectContaining({ content: LATIN }));
   });
 });

@@ -17,7 +17,8 @@ export class UndecodableText extends Error {
   override readonly name = 'UndecodableText';
 
   constructor(
-    reason: string,
+    /** The message without its advice, which fits only a file. */
+    readonly reason: string,
     readonly line = 1,
   ) {
     super(`${reason}. Save it as UTF-8`);
@@ -50,8 +51,11 @@ export function decodeText(bytes: Uint8Array, charset?: string): string {
  * @throws UndecodableText
  */
 export function withUtf8Escapes(form: string, charset = 'utf-8'): string {
-  return form.replace(/%[89a-f][\da-f](?:%[\da-f]{2})*/gi, (escapes) => {
-    const bytes = Uint8Array.from(escapes.slice(1).split('%'), (hex) => Number.parseInt(hex, 16));
+  // In charsets such as Shift_JIS, the second byte of a character may be ASCII, which senders need not escape.
+  return form.replace(/(?:%[89a-f][\da-f](?:%[0-7][\da-f]|[\d@-~])?)+/gi, (escapes) => {
+    const bytes = Uint8Array.from(escapes.match(/%..|./g) ?? [], (byte) =>
+      byte.length === 1 ? byte.charCodeAt(0) : Number.parseInt(byte.slice(1), 16),
+    );
     return encodeURIComponent(decodeText(bytes, charset));
   });
 }
@@ -77,10 +81,10 @@ export function knownCharset(label: string): string | undefined {
   }
 }
 
-/** Returns the charset that a content type declares, or else UTF-8. As in browsers, a label such as `binary` declares nothing. */
-export function charsetOf(contentType = ''): string {
+/** Returns the charset that a content type declares. As in browsers, a label such as `binary` declares nothing. */
+export function charsetOf(contentType = '', otherwise = 'utf-8'): string {
   const label = /charset="?([\w.:-]+)/i.exec(contentType)?.[1];
-  return (label === undefined ? undefined : knownCharset(label)) ?? 'utf-8';
+  return (label === undefined ? undefined : knownCharset(label)) ?? otherwise;
 }
 
 function decode(bytes: Uint8Array, encoding: string, fatal: boolean): string {

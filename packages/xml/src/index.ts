@@ -1,6 +1,6 @@
 /** Strict XML reading with positions, and validation against schema tables. */
 export type { XmlAttribute, XmlDocument, XmlElement } from './document.js';
-export { type XmlOrigin, xmlText } from './decode.js';
+export { declaredEncoding, type XmlOrigin, xmlText } from './decode.js';
 export { descendantsOf } from './descendants.js';
 export { XSI_NAMESPACE } from './document.js';
 export type { XmlMeter } from './meter.js';

@@ -27,6 +27,8 @@ const reportedListener = object({
   elements: listOf(inboundElement),
   address: optional(text),
   problem: optional(text),
+  /** Why a recent event could not be read. Unlike `problem`, it does not mean that the listener is down. */
+  eventProblem: optional(text),
   /** The listener's events, newest first. */
   events: listOf(inboundEventEntry),
 });
@@ -73,6 +75,7 @@ const inboundConnector = object({
   addresses: listOf(text),
   /** `DEGRADED` means that the connector is up in only some of its runtimes. */
   state: choice('UP', 'DEGRADED', 'DOWN'),
+  /** Why the connector is down, and then why recent events could not be read. */
   problems: listOf(object({ host: text, problem: text })),
   /** The connector's recent events, or null if the caller may not read the instances of its process. */
   events: nullable(listOf(inboundEventEntry)),

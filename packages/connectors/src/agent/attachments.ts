@@ -1,7 +1,6 @@
 /** The documents of prompts and of tools' results, in the forms that language models read (spec 34 §6.8). */
 import { GatewayError, type JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { charsetOf } from '@grevy/protocol/text';
 import type { ConnectorContext } from '../connector.js';
 import { ConnectorError, ConnectorInputError } from '../errors.js';
 import { MAX_PROMPT_DOCUMENT_BYTES } from '../limits.js';
@@ -116,7 +115,7 @@ function partOf(content: Buffer, contentType: string, fileName: string): Part {
   if (TEXT.test(mediaType))
     return {
       kind: 'text',
-      text: `Document ${fileName}:\n${readText(content, charsetOf(contentType), `The document '${fileName}'`)}`,
+      text: `Document ${fileName}:\n${readText(content, contentType, `The document '${fileName}'`)}`,
     };
   if (FILE.test(mediaType)) return { kind: 'file', mediaType, fileName, base64: content.toString('base64') };
   throw new ConnectorInputError(

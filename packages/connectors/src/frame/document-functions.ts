@@ -3,7 +3,6 @@
  * [document]}` (spec 34 §2.5).
  */
 import type { JsonValue } from '@grevy/client';
-import { charsetOf } from '@grevy/protocol/text';
 import { ConnectorInputError } from '../errors.js';
 import { type Documents, isDocumentReference } from '../gateway/documents.js';
 import { markUntrusted, TYPE_KEY } from '../gateway/untrusted-documents.js';
@@ -31,13 +30,13 @@ const FUNCTIONS = {
     const { content, contentType, fileName } = await documents.read(subject);
     return readText(
       content,
-      charsetOf(charset === undefined ? contentType : `charset=${charset}`),
+      charset === undefined ? contentType : `charset=${charset}`,
       `The document '${fileName}'`,
     );
   },
   async getJson(documents, subject, expression, runtime) {
     const { content, contentType, fileName } = await documents.read(subject);
-    const json = parseDocument(readText(content, charsetOf(contentType), `The document '${fileName}'`));
+    const json = parseDocument(readText(content, contentType, `The document '${fileName}'`));
     return markUntrusted(
       expression === undefined
         ? json

@@ -17,7 +17,7 @@ import { ConnectorInputError } from '../errors.js';
 import { jsonText, parseJson } from '../json.js';
 import { MAX_CACHED_EXPRESSIONS, EXPRESSION_BUDGET_MS } from '../limits.js';
 import { RecentCache } from '../recent-cache.js';
-import { guardedVariable } from './masked-values.js';
+import { guardedVariable } from './guarded-values.js';
 
 /** Supplies the current time, the time zone and random numbers to an expression. A test engine supplies its own values. */
 export type ExpressionRuntime = () => Pick<FeelRuntime, 'nowMs' | 'zone' | 'random'>;

@@ -5,6 +5,7 @@ import { markUntrusted, TYPE_KEY } from '../gateway/untrusted-documents.js';
 import { isJsonObject, jsonText } from '../json.js';
 import { FUNCTION_KEY } from './document-functions.js';
 import { evaluateExpression, type ExpressionRuntime } from './expressions.js';
+import { rejectUnreadablePart } from './unreadable-body.js';
 
 /** Task headers, or the properties of an inbound element. */
 export type Settings = Readonly<Record<string, string | undefined>>;
@@ -22,7 +23,7 @@ export function namesOf(response: JsonValue): JsonObject {
 
 /**
  * Returns the output variables, or undefined if neither `resultVariable` nor `resultExpression` is set.
- * @throws ConnectorInputError if the result expression fails
+ * @throws ConnectorInputError if the result expression fails, or the variables would contain a body that is not text
  */
 export function outputOf(
   settings: Settings,
@@ -31,6 +32,7 @@ export function outputOf(
 ): JsonObject | undefined {
   const variable = settingOf(settings, 'resultVariable');
   const expression = settingOf(settings, 'resultExpression');
+  if (variable !== undefined) rejectUnreadablePart(response);
   if (expression === undefined) return variable === undefined ? undefined : { [variable]: response };
   const result = evaluateExpression('resultExpression', expression, namesOf(response), runtime) ?? {};
   // Document references in a remote response could be forged, so they were marked as untrusted on arrival. References inside a

@@ -5,7 +5,8 @@ import { INVALID_CREDENTIAL } from '../credentials/credential-source.js';
 import { ConnectorError } from '../errors.js';
 import { MASKED_VARIABLE } from '../frame/masked-values.js';
 import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../inbound-connector.js';
-import { MAX_REMEMBERED_EVENTS } from '../limits.js';
+import { MAX_REMEMBERED_EVENTS, UNREADABLE_EVENT_PROBLEM_MS } from '../limits.js';
+import { UNREADABLE_TEXT } from '../text.js';
 import type { Delivery } from './correlation.js';
 import { INVALID_ELEMENT, RESULT_TOO_LARGE } from './event-reader.js';
 import type { EventOutcome, ListenerEvent } from './inbound-options.js';
@@ -39,11 +40,20 @@ export class VariableSearchError extends Error {
 export class EventHistory {
   /** The recorded events, newest first. */
   #events: readonly ListenerEvent[] = [];
+  #lastUnreadable: { readonly reason: string; readonly atMs: number } | undefined;
 
   constructor(private readonly onEvent: (outcome: EventOutcome) => void) {}
 
   get events(): readonly ListenerEvent[] {
     return this.#events;
+  }
+
+  /** The problem that an event could not be read lately. Later events do not end it, because that event is still missing. */
+  get problem(): string | undefined {
+    const { reason, atMs = -Infinity } = this.#lastUnreadable ?? {};
+    return performance.now() - atMs < UNREADABLE_EVENT_PROBLEM_MS
+      ? `An event was rejected within the last hour, because it cannot be read. Its sender got ${reason}`
+      : undefined;
   }
 
   delivered({ element, correlation: { outcome, processInstanceKey } }: Delivery): void {
@@ -56,6 +66,12 @@ export class EventHistory {
    */
   rejected(reason: string): void {
     this.#add({ outcome: 'REJECTED', reason });
+  }
+
+  /** Records an event that was rejected because it cannot be read. */
+  unreadable(reason: string): void {
+    this.#lastUnreadable = { reason, atMs: performance.now() };
+    this.rejected(reason);
   }
 
   failed(error: unknown): void {
@@ -89,7 +105,10 @@ export function reasonOf(error: unknown): string {
       : `The engine has not taken the event (${error.code}).`;
   }
   if (error instanceof ForeignOriginError) return error.messageWithoutOrigin;
-  if (error instanceof ConnectorError && [MASKED_VARIABLE, INVALID_CREDENTIAL].includes(error.code ?? ''))
+  if (
+    error instanceof ConnectorError &&
+    [MASKED_VARIABLE, INVALID_CREDENTIAL, UNREADABLE_TEXT].includes(error.code ?? '')
+  )
     return error.message;
   const code = error instanceof ConnectorError ? (error.code ?? '') : '';
   if (/^\d{3}$/.test(code)) return `The request has failed with the status ${code}.`;

@@ -66,4 +66,6 @@ export interface ListenerStatus {
   readonly events: readonly ListenerEvent[];
   /** Why the listener is down, or undefined if it is up. */
   readonly problem: string | undefined;
+  /** Why an event of the last hour could not be read, although the listener may be up. */
+  readonly eventProblem?: string | undefined;
 }

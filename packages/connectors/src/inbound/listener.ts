@@ -79,6 +79,7 @@ export class Listener {
       elements: this.#group.map(({ id, definition: { version } }) => ({ elementId: id, version })),
       address: addressOf(first, webhookUrl),
       problem: this.#problem ?? this.#problemOfNewest,
+      eventProblem: this.#history.problem,
       events: this.#history.events,
     };
   }

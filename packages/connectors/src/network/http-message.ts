@@ -1,5 +1,4 @@
 /** Defines the requests and responses of the HTTP client that connectors use. */
-import { charsetOf } from '@grevy/protocol/text';
 import { retryAfterMsOf } from '@grevy/runtime/outgoing';
 import { readText } from '../text.js';
 import { MAX_RETRY_AFTER_MS } from '../limits.js';
@@ -65,10 +64,10 @@ export class HttpResponse {
   }
 
   /**
-   * Decodes the body in the charset that the response declares, or else in UTF-8.
+   * Decodes the body in the charset that the response declares in its header or its XML, or else in UTF-8.
    * @throws ConnectorError if the bytes do not fit
    */
   text(): string {
-    return readText(this.body, charsetOf(this.header('content-type')), 'The response');
+    return readText(this.body, this.header('content-type'), 'The response');
   }
 }

@@ -4,12 +4,13 @@
  * recognize the values of masked variables in the excerpt, and hide them.
  */
 import type { JsonValue } from '@grevy/client';
-import { charsetOf, lossyText } from '@grevy/protocol/text';
+import { lossyText } from '@grevy/protocol/text';
 import { isCredentialName } from '@grevy/runtime/secrets/credential-names';
 import { isJsonList, isJsonObject, jsonText, parseJson } from '../json.js';
 import { MAX_EXCERPT_CHARACTERS } from '../limits.js';
 import { MASK } from '../secrets/credential-mask.js';
 import type { SecretMask } from '../secrets/secret-mask.js';
+import { charsetOfContent } from '../text.js';
 import type { HttpResponse } from './http-message.js';
 import { markupText } from './markup-text.js';
 
@@ -26,7 +27,10 @@ const JSON_STRING = /"(?:[^"\\]|\\.?)*(")?/g;
 
 /** Returns the masked beginning of a response's body, or an empty string if there is no body. */
 export function excerptOf(response: HttpResponse, mask: SecretMask): string {
-  const text = lossyText(response.body, charsetOf(response.header('content-type'))).trim();
+  const text = lossyText(
+    response.body,
+    charsetOfContent(response.body, response.header('content-type')),
+  ).trim();
   const type = response.header('content-type')?.split(';', 1)[0]?.trim() ?? '';
   if (text === '') return '';
   if (BINARY_TYPE.test(type) || isBinary(text))

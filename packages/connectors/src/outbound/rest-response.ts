@@ -1,8 +1,9 @@
 /** Converts an HTTP response to the value that expressions see (spec 34 §3.3). */
 import type { JsonObject, JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
-import { charsetOf, knownCharset } from '@grevy/protocol/text';
+import { knownCharset } from '@grevy/protocol/text';
 import { type ConnectorError, ConnectorInputError } from '../errors.js';
+import { unreadableBody } from '../frame/unreadable-body.js';
 import type { Documents } from '../gateway/documents.js';
 import { type Input, input, invalidInput } from '../input.js';
 import { parseJson } from '../json.js';
@@ -39,15 +40,16 @@ export async function restResponseOf(
 
 function bodyIn({ choice = 'JSON', encoding: charset }: ReturnFormat, response: HttpResponse): JsonValue {
   if (choice === 'DOCUMENT' || (choice === 'JSON' && response.body.length === 0)) return null;
-  const advice =
-    ', or set documentReturnFormat.encoding, or the choice DOCUMENT. The request has been carried out';
-  const text = readText(
-    response.body,
-    charset ?? charsetOf(response.header('content-type')),
-    'The response',
-    advice,
-  );
-  return choice === 'TEXT' ? text : valueOf(text);
+  const contentType = charset === undefined ? response.header('content-type') : `charset=${charset}`;
+  try {
+    const text = readText(response.body, contentType, 'The response');
+    return choice === 'TEXT' ? text : valueOf(text);
+  } catch (error) {
+    return unreadableBody(
+      `${messageOf(error)} The request has been carried out, and a retry would send it again. ` +
+        'To read such a response, set documentReturnFormat.encoding, or the choice DOCUMENT.',
+    );
+  }
 }
 
 export function statusError(response: HttpResponse, prefix = '', suffix = ''): ConnectorError {

@@ -86,10 +86,12 @@ function Summary({ overview: { runtimes, items }, failing }: SummaryProps) {
   const running = runtimes.filter(({ isRunning }) => isRunning);
   const hosts = [...new Set(running.flatMap(({ host }) => host ?? []))];
   const down = items.filter(({ state }) => state !== 'UP').length;
+  const misreading = items.filter(({ state, problems }) => state === 'UP' && problems.length > 0).length;
   const calls = failing.reduce((sum, { incidents, backingOff }) => sum + incidents + backingOff, 0);
   const problems = [
     ...(calls > 0 ? [`${counted(calls, 'outbound call')} failing`] : []),
     ...(down > 0 ? [`${counted(down, 'inbound connector')} down`] : []),
+    ...(misreading > 0 ? [`${counted(misreading, 'inbound connector')} with unreadable events`] : []),
   ];
   if (running.length === 0) {
     return (

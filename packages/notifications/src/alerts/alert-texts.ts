@@ -94,10 +94,10 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         cleared: 'This schedule is no longer stopped.',
       },
       'inbound-connectors': {
-        title: 'Connector down',
+        title: 'Connector misses events',
         counted: 'Connectors',
-        firing: 'An inbound connector receives no events.',
-        cleared: 'This connector is no longer reported as down.',
+        firing: 'An inbound connector is down, or could not read an event.',
+        cleared: 'This connector no longer reports a problem.',
       },
       server: {
         title: 'Server',
@@ -227,10 +227,10 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
         cleared: 'Dieser Zeitplan ist nicht mehr angehalten.',
       },
       'inbound-connectors': {
-        title: 'Connector ausgefallen',
+        title: 'Connector verpasst Ereignisse',
         counted: 'Connectoren',
-        firing: 'Ein eingehender Connector empfängt keine Ereignisse.',
-        cleared: 'Dieser Connector wird nicht mehr als ausgefallen gemeldet.',
+        firing: 'Ein eingehender Connector ist ausgefallen oder konnte ein Ereignis nicht lesen.',
+        cleared: 'Dieser Connector meldet kein Problem mehr.',
       },
       server: {
         title: 'Server',

@@ -59,6 +59,9 @@ function statusOf(replicas: readonly [Replica, ...Replica[]], access: Access): I
     const problem = isRunning(report) ? listener.problem : errorMessageOf('CONNECTOR_NOT_RUNNING');
     return problem === undefined ? [] : [{ host: report.host, problem }];
   });
+  const eventProblems = replicas.flatMap(({ report: { host }, listener: { eventProblem } }) =>
+    eventProblem === undefined ? [] : [{ host, problem: eventProblem }],
+  );
   const events = replicas
     .flatMap(({ listener }) => listener.events)
     .sort((one, other) => Date.parse(other.date) - Date.parse(one.date))
@@ -75,7 +78,7 @@ function statusOf(replicas: readonly [Replica, ...Replica[]], access: Access): I
     elements,
     addresses: [...new Set(replicas.flatMap(({ listener }) => listener.address ?? []))].sort(),
     state: problems.length === 0 ? 'UP' : problems.length < replicas.length ? 'DEGRADED' : 'DOWN',
-    problems,
+    problems: [...problems, ...eventProblems],
     events: readsInstances ? events : null,
   };
 }

@@ -1,12 +1,16 @@
 /** Splits a `multipart/form-data` body that has arrived whole. */
+import { charsetOf } from '@grevy/protocol/text';
 import { formText, MalformedFormError, readWholeForm } from '@grevy/runtime/multipart';
 import { MAX_WEBHOOK_PARTS } from '../../limits.js';
+import { charsetOfContent } from '../../text.js';
+import { charsetOfForm } from './form-charset.js';
 import { WebhookRejection } from './webhook-response.js';
 
 export interface Part {
   readonly name: string;
   /** The part's file name, or undefined for a plain form field. */
   readonly fileName: string | undefined;
+  /** The part's media type, with its charset if that is not UTF-8. */
   readonly contentType: string;
   readonly content: Buffer;
   /** The value of a plain form field, or undefined for a file. */
@@ -22,17 +26,19 @@ export async function partsOf(bytes: Buffer, contentType: string): Promise<reado
     new WebhookRejection(413, `The body has more than ${MAX_WEBHOOK_PARTS} parts (MAX_WEBHOOK_PARTS).`);
   try {
     const parts = await readWholeForm(contentType, bytes, MAX_WEBHOOK_PARTS, tooManyParts);
-    return parts.map(({ name, fileName, headers, content }) => ({
-      name,
-      fileName: fileName && withoutFolders(fileName),
-      contentType: headers['content-type']?.split(';', 1)[0]?.trim().toLowerCase() || 'text/plain',
-      content,
-      // The charset of the part comes first, and so takes precedence over that of the request.
-      text:
+    const fields = parts.filter(({ fileName }) => fileName === undefined);
+    const named = charsetOfForm((name) => fields.find((field) => field.name === name)?.content.toString());
+    return parts.map(({ name, fileName, headers: { 'content-type': ownType = '' }, content }) => {
+      const mediaType = ownType.replace(/;.*/s, '').trim().toLowerCase() || 'text/plain';
+      // The charset of the form applies only to its fields, because files are sent as they were saved.
+      const charset =
         fileName === undefined
-          ? formText(content, `the field '${name}'`, `${headers['content-type'] ?? ''}; ${contentType}`)
-          : undefined,
-    }));
+          ? charsetOfContent(content, ownType, charsetOf(contentType, named))
+          : charsetOf(ownType);
+      const type = charset === 'utf-8' ? mediaType : `${mediaType}; charset=${charset}`;
+      const text = fileName === undefined ? formText(content, `the field '${name}'`, type) : undefined;
+      return { name, fileName: fileName && withoutFolders(fileName), contentType: type, content, text };
+    });
   } catch (error) {
     throw error instanceof MalformedFormError ? new WebhookRejection(400, `${error.message}.`) : error;
   }

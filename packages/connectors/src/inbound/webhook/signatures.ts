@@ -95,7 +95,8 @@ function timestampOf({ headers }: WebhookRequest, header: string, toleranceMs: n
   throw new WebhookRejection(401, 'The signed timestamp is missing, or too far from the present.');
 }
 
-function urlAndParameters({ url, parameters }: WebhookRequest): string {
+function urlAndParameters(request: WebhookRequest): string {
+  const [url, parameters] = [request.url, request.parameters()];
   return parameters.size === 0 ? url : `${url}?${new URLSearchParams([...parameters]).toString()}`;
 }
 

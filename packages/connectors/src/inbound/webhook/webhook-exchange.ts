@@ -6,6 +6,7 @@ import { GatewayError, type JsonObject, type JsonValue } from '@grevy/client';
 import { messageOf } from '@grevy/protocol/message-of';
 import { ConnectorInputError } from '../../errors.js';
 import { ACTIVATION_CONDITION_NOT_MET, type Correlation } from '../../inbound-connector.js';
+import { UNREADABLE_TEXT } from '../../text.js';
 import { deliver } from '../correlation.js';
 import type { LatestKeyOf } from '../discovery.js';
 import { draftOf } from '../draft-documents.js';
@@ -54,6 +55,13 @@ export async function respondTo(
     const mask = (text: string): string =>
       webhooks.reduce((rest, each) => each.context.mask.text(rest), text);
     const rejection = rejectionOf(error, mask);
+    if (isUnreadable(error)) {
+      context.log.warn(
+        `A request got the status ${rejection.status}, because it cannot be read. ${rejection.message}`,
+      );
+      context.history.unreadable(mask(`${rejection.status}: ${rejection.message}`));
+      return rejection.response;
+    }
     // Routine rejections are logged only at debug level, so that strangers cannot fill the log.
     const isRoutine =
       error instanceof WebhookRejection ||
@@ -67,6 +75,12 @@ export async function respondTo(
     else context.history.failed(error);
     return rejection.response;
   }
+}
+
+/** Whether the content of a request is malformed, too deeply nested, compressed, or not text in its charset. */
+function isUnreadable(error: unknown): boolean {
+  if (error instanceof WebhookRejection) return [400, 413, 415].includes(error.status);
+  return error instanceof ConnectorInputError && error.code === UNREADABLE_TEXT;
 }
 
 /**

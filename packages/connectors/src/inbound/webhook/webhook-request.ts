@@ -1,9 +1,12 @@
 /** A request to a webhook, and the content of its body (spec 34 §5). */
 import type { JsonValue } from '@grevy/client';
 import { append } from '@grevy/protocol/grouping';
-import { charsetOf, decodeText, UndecodableText, withUtf8Escapes } from '@grevy/protocol/text';
+import { charsetOf, decodeText, lossyText, UndecodableText, withUtf8Escapes } from '@grevy/protocol/text';
+import { unreadableBody } from '../../frame/unreadable-body.js';
 import type { NewDocument } from '../../gateway/documents.js';
 import { JsonLimitError, parseJson } from '../../json.js';
+import { charsetOfContent } from '../../text.js';
+import { charsetOfForm } from './form-charset.js';
 import { partsOf } from './multipart-parts.js';
 import { WebhookRejection } from './webhook-response.js';
 
@@ -18,15 +21,19 @@ export interface WebhookRequestParts {
   readonly method: string;
   /** The URL as the caller has addressed it, without the query. */
   readonly url: string;
-  readonly query: URLSearchParams;
+  /** The query as it was sent, with its escapes. */
+  readonly query: string;
   /** The request's headers, by lower-case name. */
   readonly headers: Readonly<Record<string, string>>;
   readonly bytes: Buffer;
 }
 
 export interface WebhookRequest extends WebhookRequestParts {
-  /** The query parameters. A repeated parameter has only its first value, which is the one that a signature covers. */
-  readonly parameters: ReadonlyMap<string, string>;
+  /**
+   * Returns the query parameters. A repeated parameter has only its first value, which is the one that a signature covers.
+   * @throws WebhookRejection if the query cannot be read
+   */
+  parameters(): ReadonlyMap<string, string>;
   /**
    * Returns the parsed body. It is parsed on first use, so most rejected requests are never parsed.
    * @throws WebhookRejection
@@ -34,20 +41,13 @@ export interface WebhookRequest extends WebhookRequestParts {
   content(): Promise<WebhookContent>;
 }
 
-/** @throws WebhookRejection if an escape of the query is not UTF-8 */
-export function queryOf(search: string): URLSearchParams {
-  try {
-    return new URLSearchParams(withUtf8Escapes(search));
-  } catch {
-    throw new WebhookRejection(400, 'The query is not valid UTF-8.');
-  }
-}
-
 export function webhookRequestOf(parts: WebhookRequestParts): WebhookRequest {
-  const parameters = new Map<string, string>();
-  for (const [name, value] of parts.query) if (!parameters.has(name)) parameters.set(name, value);
   let content: Promise<WebhookContent> | undefined;
-  return { ...parts, parameters, content: () => (content ??= contentOf(parts)) };
+  return {
+    ...parts,
+    parameters: () => parametersOf(parts.query),
+    content: () => (content ??= contentOf(parts)),
+  };
 }
 
 /**
@@ -60,11 +60,28 @@ export function mayReadBody(expression = ''): boolean {
 
 /**
  * Returns the value that expressions see as `request`.
- * @throws WebhookRejection if the body cannot be parsed
+ * @throws WebhookRejection if the query or the body cannot be read
  */
 export async function requestValueOf(request: WebhookRequest, needsBody = true) {
   const body = needsBody ? (await request.content()).body : null;
-  return { body, headers: request.headers, params: Object.fromEntries(request.parameters) };
+  return { body, headers: request.headers, params: Object.fromEntries(request.parameters()) };
+}
+
+function parametersOf(query: string): ReadonlyMap<string, string> {
+  const charset = charsetOfFields(query);
+  const parameters = new Map<string, string>();
+  try {
+    for (const [name, value] of new URLSearchParams(withUtf8Escapes(query, charset)))
+      parameters.getOrInsert(name, value);
+  } catch {
+    throw new WebhookRejection(400, `The query is not valid ${charset.toUpperCase()}.`);
+  }
+  return parameters;
+}
+
+function charsetOfFields(urlEncoded: string): string {
+  const fields = new URLSearchParams(urlEncoded);
+  return charsetOfForm((name) => fields.get(name));
 }
 
 async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<WebhookContent> {
@@ -76,23 +93,23 @@ async function contentOf({ bytes, headers }: WebhookRequestParts): Promise<Webho
   if (mediaType === 'multipart/form-data') return multipartContentOf(bytes, contentType);
   const isJson = /[/+]json$/.test(mediaType);
   const isForm = mediaType === 'application/x-www-form-urlencoded';
-  const charset = charsetOf(contentType);
+  const charset = isForm
+    ? charsetOf(contentType, charsetOfFields(lossyText(bytes)))
+    : charsetOfContent(bytes, contentType);
   let text: string | undefined;
   try {
     text = decodeText(bytes, charset);
     if (isForm) return { kind: 'form', body: fieldsOf(new URLSearchParams(withUtf8Escapes(text, charset))) };
   } catch (error) {
     if (!(error instanceof UndecodableText)) throw error;
-    // `curl --data-binary` labels any file as a form, so only a form that is text up to its escapes counts as one.
-    if (isJson || text !== undefined || /charset=/i.test(contentType)) {
-      throw new WebhookRejection(
-        400,
-        `The body is not valid ${charset.toUpperCase()}. Send it as UTF-8, or name its charset in Content-Type.`,
-      );
-    }
+    const message = `The body is not valid ${charset.toUpperCase()}. Send it as UTF-8, or name its charset in Content-Type.`;
+    // `curl --data-binary` labels any file as a form, so only a body that is text up to its escapes, or begins with a field, is one.
+    const hasFields = isForm && (text !== undefined || /^[\w.%+[\]-]+=/.test(lossyText(bytes)));
+    if (isJson || hasFields || /charset=/i.test(contentType)) throw new WebhookRejection(400, message);
     return {
       kind: 'documents',
-      body: {},
+      // A file such as a CSV export is of use as a document, but a model that expects its text must not get an empty body.
+      body: /^text\/|[/+]xml$/.test(mediaType) ? unreadableBody(message) : {},
       documents: [{ content: bytes, contentType: mediaType || undefined, fileName: 'body' }],
     };
   }

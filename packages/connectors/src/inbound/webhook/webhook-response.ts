@@ -3,6 +3,7 @@ import { STATUS_CODES, validateHeaderName, validateHeaderValue } from 'node:http
 import { GatewayError, type JsonValue, type StatusName } from '@grevy/client';
 import { ConnectorInputError } from '../../errors.js';
 import { isJsonObject, jsonText, plainText } from '../../json.js';
+import { UNREADABLE_TEXT } from '../../text.js';
 import { INVALID_ELEMENT, RESULT_TOO_LARGE } from '../event-reader.js';
 
 export interface WebhookResponse {
@@ -49,6 +50,11 @@ const ENGINE_REJECTIONS: Partial<Record<StatusName, readonly [status: number, me
   DEADLINE_EXCEEDED: [504, 'The engine has not responded in time. It may have taken the event.'],
 };
 
+const STATUS_OF_CODE = new Map([
+  [UNREADABLE_TEXT, 400],
+  [RESULT_TOO_LARGE, 413],
+]);
+
 /** The headers that the HTTP server computes itself, so that an expression cannot set them. */
 const FRAMING_HEADERS = /^(content-length|transfer-encoding|connection)$/;
 
@@ -60,7 +66,7 @@ export function rejectionOf(error: unknown, mask: (text: string) => string): Web
   if (error instanceof WebhookRejection) return error;
   if (error instanceof ConnectorInputError && error.code === INVALID_ELEMENT) return webhookIsDown();
   if (error instanceof ConnectorInputError)
-    return new WebhookRejection(error.code === RESULT_TOO_LARGE ? 413 : 422, mask(error.message));
+    return new WebhookRejection(STATUS_OF_CODE.get(error.code ?? '') ?? 422, mask(error.message));
   const known = error instanceof GatewayError ? ENGINE_REJECTIONS[error.code] : undefined;
   const [status, message] = known ?? [500, 'The webhook has failed. The log of the connectors says why.'];
   return new WebhookRejection(status, message);

@@ -13,7 +13,7 @@ import { type Endpoint, formatEndpoint } from '@grevy/runtime/outgoing/host-patt
 import type { Discovery } from '../discovery.js';
 import { DEFAULT_WEBHOOK_HOST, DEFAULT_WEBHOOK_PORT } from '../inbound-options.js';
 import { respondTo } from './webhook-exchange.js';
-import { queryOf, webhookRequestOf } from './webhook-request.js';
+import { webhookRequestOf } from './webhook-request.js';
 import { RETRY_SOON, webhookIsDown, WebhookRejection, type WebhookResponse } from './webhook-response.js';
 import { WebhookRoutes, type Webhooks } from './webhook-routes.js';
 import { WebhookTenants, type WebhookTenantsOptions } from './webhook-tenants.js';
@@ -122,7 +122,7 @@ export class WebhookServer {
     const headers = Object.fromEntries(
       Object.entries(request.headers).map(([name, value = '']) => [name, [value].flat().join(', ')]),
     );
-    const query = queryOf(url.slice(path.length));
+    const query = url.slice(path.length);
     return this.#withBody(request, (bytes) => {
       const received = webhookRequestOf({ method, url: base + path, query, headers, bytes });
       // The webhooks are looked up again, because a new version may have been deployed while the body arrived.

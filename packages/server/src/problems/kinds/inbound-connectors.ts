@@ -1,6 +1,6 @@
 /**
- * Finds inbound connectors that are down. It is a problem even if only one of several connector runtimes is affected, because
- * each runtime may consume its own share of a topic.
+ * Finds inbound connectors that are down, or could not read an event. It is a problem even if only one of several connector
+ * runtimes is affected, because each runtime may consume its own share of a topic.
  */
 import { FULL_ACCESS } from '@grevy/protocol';
 import { connectorOverviewOf } from '@grevy/rest';
