@@ -2,14 +2,17 @@
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { send } from '@grevy/test-support/rest/rest-calls';
-import { signInAs } from '@grevy/test-support/server/company';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, ROOT_USER, SIGN_IN_KIND, signInAs } from '@grevy/test-support/server/company';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { button, expectUsable } from './office.js';
 
 const WAIT = { timeout: 25_000 };
 const PASSWORD = 'a long secret';
-const headers = basic('root', PASSWORD);
+const company = await Company.start();
+const HAS_PASSWORDS = SIGN_IN_KIND === 'passwords';
+/** A test of stored users. With a provider it does not exist, because a skipped test would fail the run. */
+const withPasswords = (name, test) => HAS_PASSWORDS && it(name, test);
+const headers = company.headersOf('root', PASSWORD);
 
 const taskProcess = (id, name, assignment) =>
   `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" xmlns:zeebe="http://camunda.org/schema/zeebe/1.0" id="d" targetNamespace="d">
@@ -19,7 +22,7 @@ const taskProcess = (id, name, assignment) =>
     </process>
   </definitions>`;
 
-describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
+describe.skipIf(CHROMIUM === undefined)('with tenants', () => {
   let server;
   let browser;
   let admin;
@@ -31,7 +34,7 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
     return reply.body;
   }
   const addUser = (username, fields = {}) =>
-    manage('POST', '/users', { username, password: PASSWORD, ...fields });
+    company.addUser(server, headers, { username, password: PASSWORD, ...fields });
   const addGroup = (groupId) => manage('POST', '/groups', { groupId, name: groupId });
   const grant = (role, ownerId, scopes = {}, ownerType = 'GROUP') =>
     manage('POST', '/grevy/ready-roles', { role, ownerType, ownerId, ...scopes });
@@ -48,23 +51,29 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
   async function signedIn(username, path) {
     const page = await browser.openAddress(path);
     onTestFinished(() => page.context().close());
-    await signInAs(page, username, PASSWORD, 'passwords');
+    await signInAs(page, username, PASSWORD);
     return page;
   }
 
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'basic',
-      CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI: 'false',
-      CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'true',
-      CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        ...(!HAS_PASSWORDS && { ...ROOT_USER, CAMUNDA_SECURITY_INITIALIZATION_USERS_0_PASSWORD: PASSWORD }),
+        CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'basic',
+        CAMUNDA_SECURITY_AUTHENTICATION_UNPROTECTEDAPI: 'false',
+        CAMUNDA_SECURITY_AUTHORIZATIONS_ENABLED: 'true',
+        CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'true',
+      }),
+    );
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     admin = await browser.openAddress('/admin');
-    await admin.getByLabel('Username').waitFor();
-    firstSignInText = await admin.locator('main').innerText();
-    await send(server, 'POST', '/setup/user', { body: { username: 'root', password: PASSWORD } });
-    await signInAs(admin, 'root', PASSWORD, 'passwords');
+    if (HAS_PASSWORDS) {
+      await admin.getByLabel('Username').waitFor();
+      firstSignInText = await admin.locator('main').innerText();
+      await send(server, 'POST', '/setup/user', { body: { username: 'root', password: PASSWORD } });
+    }
+    await signInAs(admin, 'root', PASSWORD);
     await admin.getByRole('link', { name: 'Groups' }).first().waitFor();
     for (const [id, name, assignment] of [
       ['leave', 'Leave request', 'candidateGroups="people"'],
@@ -86,7 +95,7 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
     await server?.stop();
   });
 
-  it('says how to create the first administrator, as long as there is none', async () => {
+  withPasswords('says how to create the first administrator, as long as there is none', async () => {
     expect(firstSignInText).toContain('--first-admin');
     const page = await browser.openAddress('/admin');
     await page.getByLabel('Username').waitFor();
@@ -194,7 +203,7 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
     expect(await manage('GET', `/authorizations/${authorizationKey}`)).toMatchObject({ permissionTypes });
   });
 
-  it('removes an e-mail address', async () => {
+  withPasswords('removes an e-mail address', async () => {
     await addUser('emil', { name: 'Emil', email: 'emil@example.com' });
     await open('/admin/users/emil');
     await button(admin, 'Edit…').click();
@@ -216,15 +225,18 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
       .toContain('The user ‘nora’ does not belong to the tenant ‘<default>’.');
   });
 
-  it.each(['groups/people', 'users/nora'])('mentions the open tasks before it deletes %s', async (path) => {
-    await open(`/admin/${path}`);
-    await button(admin, 'Delete…').click();
-    await dialog()
-      .getByText(/1 open task/)
-      .waitFor();
-  });
+  it.each(['groups/people', ...(HAS_PASSWORDS ? ['users/nora'] : [])])(
+    'mentions the open tasks before it deletes %s',
+    async (path) => {
+      await open(`/admin/${path}`);
+      await button(admin, 'Delete…').click();
+      await dialog()
+        .getByText(/1 open task/)
+        .waitFor();
+    },
+  );
 
-  it('warns the only administrator who deletes their own account', async () => {
+  withPasswords('warns the only administrator who deletes their own account', async () => {
     await open('/admin/users/root');
     await button(admin, 'Delete…').click();
     await dialog()
@@ -259,11 +271,11 @@ describe.skipIf(CHROMIUM === undefined)('with passwords and tenants', () => {
       return alert();
     }
 
-    it('rejects a username with an umlaut', async () => {
+    withPasswords('rejects a username with an umlaut', async () => {
       expect(await rejectionOfNewUser('jürgen')).toMatch(/letters from A to Z/);
     });
 
-    it('rejects the username of a deleted user who has tasks', async () => {
+    withPasswords('rejects the username of a deleted user who has tasks', async () => {
       await manage('DELETE', '/users/nora');
       const text = await rejectionOfNewUser('nora');
       expect(text).toMatch(/same person/);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startServer } from '@grevy/test-support/server/running-server';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
-import { basic } from '@grevy/test-support/server/configured-api';
+import { Company, SIGN_IN_KIND, signInAs } from '@grevy/test-support/server/company';
 import { seriousFindings } from '@grevy/test-support/browser/accessibility';
 import {
   CHROMIUM,
@@ -16,7 +16,8 @@ import {
 import { button, heading } from './office.js';
 
 const INITIAL = 'CAMUNDA_SECURITY_INITIALIZATION';
-const headers = basic('root', 'a secret');
+const company = await Company.start();
+const HAS_PASSWORDS = SIGN_IN_KIND === 'passwords';
 const NAME =
   '<img src=x onerror=alert(1)> 山田太郎 محمد Wolfeschlegelsteinhausenbergerdorffvoralternwarengewissenhaft';
 const NO_DIAGRAM = 'you lack the permission READ_PROCESS_DEFINITION';
@@ -24,6 +25,7 @@ const NO_DIAGRAM = 'you lack the permission READ_PROCESS_DEFINITION';
 describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
   let server;
   let browser;
+  let headers;
   const instanceKeys = {};
 
   async function manage(method, path, body?) {
@@ -42,19 +44,21 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
 
   async function signIn(username, path) {
     const page = await browser.openAddress(path);
-    await page.getByLabel('Username').fill(username);
-    await page.getByLabel('Password').fill('a secret');
-    await button(page, 'Sign in').click();
+    await signInAs(page, username, 'a secret');
     return page;
   }
 
   beforeAll(async () => {
-    server = await startServer(['--ephemeral'], {
-      [`${INITIAL}_USERS_0_USERNAME`]: 'root',
-      [`${INITIAL}_USERS_0_PASSWORD`]: 'a secret',
-      [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
-    });
-    browser = await MonitorBrowser.start(server.restAddress);
+    server = await startServer(
+      ['--ephemeral'],
+      company.environment({
+        [`${INITIAL}_USERS_0_USERNAME`]: 'root',
+        [`${INITIAL}_USERS_0_PASSWORD`]: 'a secret',
+        [`${INITIAL}_DEFAULTROLES_ADMIN_USERS_0`]: 'root',
+      }),
+    );
+    headers = company.headersOf('root', 'a secret');
+    browser = await MonitorBrowser.start(server.restAddress, company.providerUrl);
     const components = [{ type: 'textfield', key: 'remark', label: 'Remark' }];
     await deployed(
       server,
@@ -79,7 +83,7 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
   });
 
   it('a reader of one process sees only that one, and is told why there is no diagram', async () => {
-    await manage('POST', '/users', { username: 'rita', password: 'a secret' });
+    await company.addUser(server, headers, { username: 'rita', password: 'a secret' });
     await grant('rita', 'COMPONENT', 'operate', 'ACCESS');
     await grant('rita', 'PROCESS_DEFINITION', 'leave', 'READ_PROCESS_INSTANCE');
     const page = await signIn('rita', '/admin');
@@ -116,17 +120,22 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
     await page.getByRole('heading', { level: 1, name: 'Ready roles' }).waitFor();
     expect(new URL(page.url()).pathname).toBe('/admin');
     await page.getByRole('link', { name: 'Users', exact: true }).click();
-    await button(page, 'New user…').click();
-    browser.takeProblems();
-    await dialog.getByLabel('Username').fill('ann');
-    await dialog.getByLabel('Name', { exact: true }).fill(NAME);
-    await dialog.getByLabel('Password', { exact: true }).fill('1');
-    await dialog.getByLabel('Repeat the password').fill('1');
-    await dialog.getByText('Use at least 8 characters.').waitFor();
-    expect(await button(dialog, 'Create').isDisabled()).toBe(true);
-    await dialog.getByLabel(/^Password/).fill('a secret');
-    await dialog.getByLabel('Repeat the password').fill('a secret');
-    await submit('Create');
+    if (HAS_PASSWORDS) {
+      await button(page, 'New user…').click();
+      await dialog.getByLabel('Username').fill('ann');
+      await dialog.getByLabel('Name', { exact: true }).fill(NAME);
+      await dialog.getByLabel('Password', { exact: true }).fill('1');
+      await dialog.getByLabel('Repeat the password').fill('1');
+      await dialog.getByText('Use at least 8 characters.').waitFor();
+      expect(await button(dialog, 'Create').isDisabled()).toBe(true);
+      await dialog.getByLabel(/^Password/).fill('a secret');
+      await dialog.getByLabel('Repeat the password').fill('a secret');
+      await submit('Create');
+    } else {
+      await company.addUser(server, headers, { username: 'ann', password: 'a secret', name: NAME });
+      await page.getByLabel('Name or username').fill('ann');
+      await page.getByRole('link', { name: NAME }).click();
+    }
     await heading(page, NAME);
 
     await page.getByRole('link', { name: 'Groups' }).click();
@@ -136,9 +145,11 @@ describe.skipIf(CHROMIUM === undefined)('with authorizations', () => {
     await button(page, 'Add member…').click();
     await dialog.getByLabel('Username').fill('anna');
     await button(dialog, 'Add').click();
-    await dialog.getByText("the user 'anna' does not exist").waitFor();
+    await dialog
+      .getByText(HAS_PASSWORDS ? "the user 'anna' does not exist" : "with the username 'anna'")
+      .waitFor();
     browser.takeProblems();
-    await dialog.getByLabel('Username').fill('ann');
+    await dialog.getByLabel(/^Username/).fill('ann');
     await submit('Add');
     await button(page, 'Add to…').click();
     await dialog.getByLabel('ID').fill('task-worker');

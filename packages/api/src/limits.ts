@@ -142,3 +142,6 @@ export const MAX_CHECKED_CASES = 50;
 
 /** The maximum number of time zones whose rules stay loaded for comparing dates. About 600 zone names exist. */
 export const MAX_KEPT_TIME_ZONES = 1_000;
+
+/** The most people who are suggested for a username that nobody has. */
+export const MAX_SUGGESTED_PEOPLE = 5;

@@ -1,5 +1,5 @@
 // What the commands for users and permissions request and print. identity.system.test.ts runs them against a server.
-import { beforeEach, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { addIdentityCommands } from '../src/identity/identity-commands.js';
 import { MAX_LISTED_ROWS } from '../src/limits.js';
 import { mockRest } from './mock-api.js';
@@ -269,4 +269,59 @@ it('asks for further members after a full page, and prints no incomplete list', 
     page.after === 'next' ? 500 : pageOf(...Array(MAX_LISTED_ROWS).fill({}));
   await grevy('group members a');
   expectTranscript('exit 1 No (CODE)');
+});
+
+describe('with a provider', () => {
+  const ANA = {
+    username: 'u4',
+    name: 'Ana',
+    email: 'ana@example.com',
+    signInDate: '2026',
+    departureDate: null,
+  };
+  const DOUBLE = { ...ANA, username: 'Ana', name: null, email: null, signInDate: null };
+  const RULE = {
+    memberType: 'MAPPING_RULE',
+    memberId: 'admins',
+    containerType: 'ROLE',
+    containerId: 'admin',
+  };
+
+  beforeEach(() => {
+    routes[SECURITY] = {
+      method: 'oidc',
+      isApiProtected: true,
+      checksPermissions: true,
+      ownMemberships: [RULE],
+    };
+    routes['POST /grevy/people/search'] = { items: [DOUBLE, ANA] };
+    routes['GET /mapping-rules/admins'] = { name: 'Admins', claimName: 'groups', claimValue: 'it' };
+    for (const id of ['Ana', 'u4']) routes[ACCESS.replace('ann', id)] = routes[ACCESS];
+  });
+
+  async function sends(line: string): Promise<boolean> {
+    await grevy(line);
+    return takeTranscript().some((each) => each.startsWith('> '));
+  }
+
+  it.each(['grant clerk', 'role add admin', 'authorization grant GROUP * READ'])(
+    '%s needs a confirmation for a username with which nobody has signed in',
+    async (command) => {
+      await grevy(`${command} --user Ana`);
+      expectTranscript(
+        "exit 2 Nobody …'Ana'… Did you mean 'u4' (Ana, ana@example.com)? Use 'Ana' anyway? Confirm with --yes",
+      );
+      expect([await sends(`${command} --user Ana --yes`), await sends(`${command} --user u4`)]).toEqual([
+        true,
+        true,
+      ]);
+    },
+  );
+
+  it('asks before it changes the claim of the rule that makes the caller an administrator', async () => {
+    await grevy('mapping-rule update admins --claim-value ops');
+    expectTranscript('exit 2 This ends your own role admin, unless …');
+    expect(await sends('mapping-rule update admins --claim-value ops --yes')).toBe(true);
+    expect(await sends('mapping-rule update admins --name IT')).toBe(true);
+  });
 });

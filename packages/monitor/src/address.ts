@@ -135,8 +135,8 @@ export const toCluster = () => to('/cluster');
  * that was open.
  */
 export const SIGN_IN_PAGE = 'sign-in';
-export function toSignIn(): string {
+export function toSignIn(account?: 'other'): string {
   const query = new URLSearchParams(location.search);
   query.delete('sign-in');
-  return to(`/${SIGN_IN_PAGE}`, { to: withQuery(withoutBasePath(location.pathname), query) });
+  return to(`/${SIGN_IN_PAGE}`, { to: withQuery(withoutBasePath(location.pathname), query), account });
 }

@@ -28,7 +28,7 @@ import { deniedText } from './sign-in/denial.js';
 import { NEEDS } from './sign-in/needs.js';
 import { HasPlay, OfferedActions } from './sign-in/offer.js';
 import { CurrentUser, type Needs } from './sign-in/permissions.js';
-import { Gate, NoAccess, SignIn } from './sign-in/sign-in.js';
+import { Gate, NoAccess, ProviderOutage, SignIn } from './sign-in/sign-in.js';
 import { useSignedOut } from './sign-in/signed-in.js';
 import { lacksTenant } from './sign-in/tenants.js';
 import { texts } from './texts/texts.js';
@@ -52,6 +52,7 @@ export function App() {
   });
   if (isSignedOut) return <SignIn screen={screen} problem={query.get('sign-in')} />;
   if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
+  if (health.isProviderDown && health.response === undefined) return <ProviderOutage />;
   return (
     <CanWrite.Provider value={health.canWrite}>
       <CurrentUser.Provider value={user}>

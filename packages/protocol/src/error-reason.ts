@@ -12,6 +12,12 @@ const WORDINGS = {
   CREDENTIALS_INVALID: 'The username or the password is wrong',
   TOKEN_INVALID: 'Failed to parse bearer token, see cause for details',
   TOKEN_EXPIRED: 'The bearer token of this stream has expired',
+  TOKEN_NAMES_NOBODY: 'Expected the token to name its caller in the claim {}',
+  USERNAME_UNVERIFIED:
+    'The claim {} has an e-mail address that the provider has not verified (email_verified). Verify the address there.',
+  SIGNING_KEYS_UNAVAILABLE:
+    'The token cannot be checked, because the gateway cannot fetch the signing keys of its issuer at present. Please try again later.',
+  SESSION_NOT_RENEWED: 'The sign-in service cannot renew the session at present. Please try again later.',
   IDENTITY_UNAVAILABLE:
     'The gateway cannot read users and permissions from partition 1 at present. Please try again later.',
   IDENTITY_NOT_LOADED:

@@ -117,6 +117,9 @@ export const REAUTHENTICATION_COOKIE_AGE_S = 400 * 86_400;
 /** The timeout of a request to the issuer, in seconds. */
 export const ISSUER_TIMEOUT_S = 10;
 
+/** How long a sign-out waits for a sign of life from the issuer, before it leaves the session there open, in ms. */
+export const ISSUER_PROBE_TIMEOUT_MS = 5_000;
+
 /** Time for the UserInfo endpoint to respond, in s. It is short, because a sign-in goes on without the response. */
 export const USER_INFO_TIMEOUT_S = 3;
 

@@ -123,7 +123,6 @@ it('offers a clerk everybody of their tenants, and says who could open the task'
     items: [
       { type: 'USER', id: 'ann', name: isComplete ? null : 'ann', canOpen: true },
       { type: 'USER', id: 'clerk', name: 'Carla Clerk', canOpen: true },
-      ...(isComplete ? [] : [{ type: 'USER', id: 'earlier', name: null, canOpen: null }]),
       { type: 'USER', id: 'guest', name: 'Gus Guest', canOpen: false },
       { type: 'USER', id: 'jm', name: 'Jörg Müller', canOpen: true },
       { type: 'GROUP', id: 'empty', name: 'The empty', canOpen: isComplete ? false : null },

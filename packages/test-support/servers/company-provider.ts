@@ -11,6 +11,8 @@ export interface Account {
   readonly name?: string;
   readonly email?: string;
   readonly groups?: readonly string[];
+  /** The life of the account's access tokens. With it, the account also gets refresh tokens. */
+  readonly lifeS?: number;
 }
 
 const SCOPE = 'openid profile email';
@@ -29,22 +31,30 @@ const LOGIN =
 export async function startCompanyProvider(secret = 'secret', hasDefaults = false) {
   /** By the name that their owners type. */
   const accounts = new Map<string, Account>();
+  const accountOf = (sub: string) => [...accounts.values()].find((each) => each.sub === sub);
   const claimsOf = (sub: string) => {
-    const { name, email, groups } = [...accounts.values()].find((each) => each.sub === sub) ?? {};
+    const { name, email, groups } = accountOf(sub) ?? {};
     return { sub, name, email, email_verified: true, groups };
   };
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
-  const server = createServer({ keepAliveTimeout: 0 }, (request, response) =>
-    request.url.startsWith('/interaction/')
+  let isDown = false;
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
+    if (isDown) return response.destroy();
+    return request.url.startsWith('/interaction/')
       ? logIn(request, response)
-      : provider.callback()(request, response),
-  );
+      : provider.callback()(request, response);
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${server.address().port}`;
   const provider = new Provider(url, {
     jwks: { keys: [privateKey.export({ format: 'jwk' })] },
     clients: [
-      { client_id: 'grevy-pages', token_endpoint_auth_method: 'none', redirect_uris: [url] },
+      {
+        client_id: 'grevy-pages',
+        token_endpoint_auth_method: 'none',
+        redirect_uris: [url],
+        grant_types: ['authorization_code', 'refresh_token'],
+      },
       {
         client_id: 'application',
         client_secret: secret,
@@ -54,12 +64,17 @@ export async function startCompanyProvider(secret = 'secret', hasDefaults = fals
       },
     ],
     routes: { token: '/protocol/openid-connect/token' },
-    ttl: Object.fromEntries(
-      ['AccessToken', 'ClientCredentials', 'Grant', 'IdToken', 'Interaction', 'Session'].map((kind) => [
-        kind,
-        LIFE_S,
-      ]),
-    ),
+    ttl: {
+      ...Object.fromEntries(
+        ['ClientCredentials', 'Grant', 'IdToken', 'Interaction', 'RefreshToken', 'Session'].map((kind) => [
+          kind,
+          LIFE_S,
+        ]),
+      ),
+      AccessToken: (_context, { accountId }) => accountOf(accountId)?.lifeS ?? LIFE_S,
+    },
+    issueRefreshToken: (_context, _client, { accountId }) => accountOf(accountId)?.lifeS !== undefined,
+    rotateRefreshToken: false,
     // Unlike Keycloak, this provider puts the name and the address into the ID token only.
     claims: { profile: hasDefaults ? ['name', 'groups'] : ['name'], email: ['email', 'email_verified'] },
     findAccount: (_context, sub) => ({ accountId: sub, claims: () => claimsOf(sub) }),
@@ -114,6 +129,8 @@ export async function startCompanyProvider(secret = 'secret', hasDefaults = fals
         .join('.');
       return `${signed}.${sign('sha256', Buffer.from(signed), privateKey).toString('base64url')}`;
     },
+    /** While it is down, it hangs up on every request. */
+    setDown: (value: boolean) => void (isDown = value),
     stop: () => server.close().closeAllConnections(),
   };
 }

@@ -29,9 +29,11 @@ export type StoredNames = Result<typeof storedNames>;
 export const peopleRequest = object(
   {
     username: optional(text),
-    /** Words that occur in the name or in the username. */
+    /** Words that occur in the name, the username or the e-mail address. */
     search: optional(searchText, ''),
     hasLeft: optional(flag),
+    /** Whether the result also has the groups that match `search`, including those that only sign-ins have named. */
+    includeGroups: optional(flag, false),
     from: optional(integer, 0),
     limit: pageLimit,
   },
@@ -58,7 +60,11 @@ const person = object({
 
 export type Person = Result<typeof person>;
 
-export const listedPeople = object({ items: listOf(person), totalItems: integer });
+export const listedPeople = object({
+  items: listOf(person),
+  totalItems: integer,
+  groups: optional(listOf(object({ id: text, name: nullable(text) }))),
+});
 
 export type ListedPeople = Result<typeof listedPeople>;
 

@@ -2,7 +2,7 @@
 import type { Membership } from '@grevy/identity';
 import type { ContainerType, OwnerType } from '@grevy/protocol';
 import { ADMIN_ROLE_ID } from '@grevy/identity/default-identities';
-import { type Identity, isBuiltIn, isSameIdentity } from './kinds.js';
+import { type Identity, type IdentityItem, isBuiltIn, isSameIdentity } from './kinds.js';
 
 export function containerOf({ containerType, containerId }: Membership): Identity<ContainerType> {
   return { type: containerType, id: containerId };
@@ -39,5 +39,22 @@ export function endsAdminRole(own: readonly Membership[], { removed, from }: Rem
   return isLost({ type: 'ROLE', id: ADMIN_ROLE_ID });
 }
 
-export const OWN_ADMIN_WARNING =
-  'This ends your own role admin. Only another administrator, or initial data and a restart, can give it back';
+/**
+ * Whether an edit may take the admin role away from the caller, because it changes what a mapping rule compares. Only the caller's
+ * token shows whether the rule still matches.
+ */
+export function mayEndAdminRole(
+  own: readonly Membership[],
+  edited: Identity,
+  before: IdentityItem,
+  after: IdentityItem,
+): boolean {
+  const changesClaim = ['claimName', 'claimValue'].some((name) => before[name] !== after[name]);
+  return changesClaim && endsAdminRole(own, { removed: edited });
+}
+
+const WAY_BACK = 'Only another administrator, or initial data and a restart, can give it back';
+
+export const OWN_ADMIN_WARNING = `This ends your own role admin. ${WAY_BACK}`;
+
+export const OWN_RULE_WARNING = `This ends your own role admin, unless your token has the new claim and value too. ${WAY_BACK}`;

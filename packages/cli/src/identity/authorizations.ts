@@ -18,9 +18,11 @@ import {
 } from '@grevy/api/identity';
 import { limitOf, type ListingOptions, printListing, printRows } from '../commands/listing.js';
 import type { RestClient } from '../rest/rest-client.js';
+import type { ConfirmOptions } from '../terminal/confirm.js';
 import { CommandFailure, UsageFailure } from '../terminal/failure.js';
 import { type OutputOptions, printResult } from '../terminal/output.js';
 import type { Column } from '../terminal/table.js';
+import { confirmUnknownUsers } from './known-users.js';
 
 type Owner = Identity<OwnerType>;
 
@@ -66,8 +68,9 @@ export async function list(
   if (isIncomplete) process.stderr.write(`${INCOMPLETE_ACCESS}\n`);
 }
 
-export async function grant(given: GrantArguments, rest: RestClient, options: OutputOptions): Promise<void> {
+export async function grant(given: GrantArguments, rest: RestClient, options: ConfirmOptions): Promise<void> {
   const granted = checked(given);
+  await confirmUnknownUsers([granted.owner], rest, options);
   const { authorizations } = await accessOf(granted.owner, rest);
   const { method, path, body } = requestToGrant(granted, authorizations);
   await rest.send(method, path, body);

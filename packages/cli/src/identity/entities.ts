@@ -14,13 +14,14 @@ import {
 } from '@grevy/api/identity';
 import { printListing } from '../commands/listing.js';
 import type { RestClient } from '../rest/rest-client.js';
+import type { ConfirmOptions } from '../terminal/confirm.js';
 import { UsageFailure } from '../terminal/failure.js';
-import { type OutputOptions, printResult } from '../terminal/output.js';
-import { confirmRemoval, type RemovalOptions } from './own-admin-role.js';
+import { printResult } from '../terminal/output.js';
+import { confirmRemoval, confirmRuleEdit } from './own-admin-role.js';
 import { readPassword } from './password.js';
 import { hasProvider, listPeople, type PeopleOptions } from './people.js';
 
-export interface SaveOptions extends OutputOptions {
+export interface SaveOptions extends ConfirmOptions {
   readonly firstAdmin?: boolean;
   readonly samePerson?: boolean;
   readonly sameTenant?: boolean;
@@ -89,14 +90,16 @@ export async function update(
   const path = pathOf(identity);
   // The server keeps omitted fields only when it updates a user, so other entities are read first and sent in full.
   const current = isUser ? {} : await rest.send<IdentityItem>('GET', path);
+  const fields = fieldsOf(identity, { ...current, ...values });
+  if (identity.type === 'MAPPING_RULE') await confirmRuleEdit(identity, current, fields, rest, options);
   const updated = await rest.send<IdentityItem>('PUT', path, {
-    ...fieldsOf(identity, { ...current, ...values }),
+    ...fields,
     ...(options.password === true && { password: await readPassword() }),
   });
   printResult(options, `Updated the ${formatIdentity(identity)}.`, updated);
 }
 
-export async function remove(identity: Identity, rest: RestClient, options: RemovalOptions): Promise<void> {
+export async function remove(identity: Identity, rest: RestClient, options: ConfirmOptions): Promise<void> {
   const path = pathOf(identity);
   if (!isBuiltIn(identity)) await confirmRemoval({ removed: identity }, rest, options);
   await rest.send('DELETE', path);

@@ -16,16 +16,17 @@ import {
 import { type Command, Option } from 'commander';
 import type { ListingOptions } from '../commands/listing.js';
 import { onRest, restAction } from '../rest/rest-action.js';
+import type { ConfirmOptions } from '../terminal/confirm.js';
 import { FlagValues } from '../terminal/flag-options.js';
 import { addServerFlags } from '../terminal/help-layout.js';
 import type { OutputOptions } from '../terminal/output.js';
 import { repeated } from '../terminal/repeated-option.js';
 import type { GrantArguments } from './authorizations.js';
 import type { SaveOptions } from './entities.js';
-import type { RemovalOptions } from './own-admin-role.js';
 
 const LIMIT = ['--limit <number>', 'number of rows (default 100)'] as const;
 const YES = ['--yes', 'do not ask, even if this ends your own role admin'] as const;
+const YES_TO_UNKNOWN = ['--yes', 'do not ask, even if a user has never signed in at the provider'] as const;
 
 interface ReadyRoleOptions extends OutputOptions {
   readonly process?: readonly string[];
@@ -79,6 +80,7 @@ function addReadyRoleCommands(program: Command): void {
         return onRest(self, async (rest) => (await import('./ready-roles.js'))[name](given, rest, options));
       });
     addOwnerOptions(command, OWNER_TYPES, '; may be repeated');
+    if (name === 'grant') command.option(...YES_TO_UNKNOWN);
     addServerFlags(command.option('--json', 'print JSON'));
   }
 }
@@ -133,11 +135,15 @@ function addEntityCommands(parent: Command, type: StoredType): void {
     create.addOption(option().makeOptionMandatory(isRequired));
     update.addOption(option());
   }
+  if (type === 'MAPPING_RULE') update.option(...YES);
   if (type === 'TENANT')
     create.option('--same-tenant', 'give the tenant the data of a deleted tenant with that ID');
   if (type === 'USER') {
     create.option('--same-person', 'give the user the tasks and requests of a deleted user with that name');
-    list.option('--search <words>', 'only those with these words in the name or the username');
+    list.option(
+      '--search <words>',
+      'only those with these words in the name, the username or the e-mail address',
+    );
     list.option('--left', 'only those who have left');
     addDepartureCommands(parent);
     create.option('--first-admin', 'create the first administrator, which needs no credentials');
@@ -145,7 +151,7 @@ function addEntityCommands(parent: Command, type: StoredType): void {
   }
   commandOnOne(parent, type, 'delete', `Delete a ${noun} with its memberships and authorizations`)
     .option(...YES)
-    .action((id: string, options: RemovalOptions, self: Command) =>
+    .action((id: string, options: ConfirmOptions, self: Command) =>
       onRest(self, async (rest) => (await entities()).remove({ type, id }, rest, options)),
     );
 }
@@ -169,13 +175,14 @@ function addMemberCommands(parent: Command, type: ContainerType): void {
     (id: string, options: OutputOptions, self: Command) =>
       onRest(self, async (rest) => (await members()).listMembers({ type, id }, rest, options)),
   );
-  const add = commandOnOne(parent, type, 'add', `Add members to a ${noun}`).action(
-    (id: string, options: OutputOptions, self: Command) =>
+  const add = commandOnOne(parent, type, 'add', `Add members to a ${noun}`)
+    .option(...YES_TO_UNKNOWN)
+    .action((id: string, options: ConfirmOptions, self: Command) =>
       onRest(self, async (rest) => (await members()).addMembers({ type, id }, ownersOf(self), rest, options)),
-  );
+    );
   const remove = commandOnOne(parent, type, 'remove', `Remove members from a ${noun}`)
     .option(...YES)
-    .action((id: string, options: RemovalOptions, self: Command) =>
+    .action((id: string, options: ConfirmOptions, self: Command) =>
       onRest(self, async (rest) =>
         (await members()).removeMembers({ type, id }, ownersOf(self), rest, options),
       ),
@@ -196,7 +203,7 @@ function addAuthorizationCommands(parent: Command): void {
     ['grant', 'Add to the permissions that an owner has on a resource', '<permissions...>'],
     ['revoke', 'Take permissions on a resource from an owner; all if none is named', '[permissions...]'],
   ] as const) {
-    parent
+    const command = parent
       .command(name)
       .description(description)
       .argument('<type>', 'type of the resource, such as PROCESS_DEFINITION')
@@ -218,6 +225,7 @@ function addAuthorizationCommands(parent: Command): void {
           return onRest(self, async (rest) => (await authorizations())[name](given, rest, options));
         },
       );
+    if (name === 'grant') command.option(...YES_TO_UNKNOWN);
   }
   for (const command of parent.commands) addOwnerOptions(command, OWNER_TYPES, '');
 }

@@ -12,10 +12,12 @@ import {
 } from '@grevy/api/identity';
 import type { RestClient } from '../rest/rest-client.js';
 import { searchRows } from '../rest/search-rows.js';
+import type { ConfirmOptions } from '../terminal/confirm.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
-import { confirmRemoval, type RemovalOptions } from './own-admin-role.js';
+import { confirmUnknownUsers } from './known-users.js';
+import { confirmRemoval } from './own-admin-role.js';
 
 type Container = Identity<ContainerType>;
 type Members = readonly Identity<OwnerType>[];
@@ -47,12 +49,13 @@ export async function listMembers(
   else printResult(options, formatMembers(members), { items: members });
 }
 
-export function addMembers(
+export async function addMembers(
   container: Container,
   members: Members,
   rest: RestClient,
-  options: OutputOptions,
+  options: ConfirmOptions,
 ): Promise<void> {
+  await confirmUnknownUsers(members, rest, options);
   return changeEach(members, options, async (member) => {
     await rest.send('PUT', pathOf(container, member));
     return `Added the ${formatIdentity(member)} to the ${formatIdentity(container)}.`;
@@ -63,7 +66,7 @@ export function removeMembers(
   container: Container,
   members: Members,
   rest: RestClient,
-  options: RemovalOptions,
+  options: ConfirmOptions,
 ): Promise<void> {
   return changeEach(members, options, async (member) => {
     await confirmRemoval({ removed: member, from: container }, rest, options);

@@ -21,12 +21,14 @@ import {
 } from '@grevy/api/identity';
 import { MAX_LISTED_ROWS } from '../limits.js';
 import { type RestClient, undefinedIfRejected } from '../rest/rest-client.js';
+import type { ConfirmOptions } from '../terminal/confirm.js';
 import { UsageFailure } from '../terminal/failure.js';
 import { formatText } from '../terminal/format-text.js';
 import { lineWidth, type OutputOptions, printResult } from '../terminal/output.js';
 import { type Column, tableText } from '../terminal/table.js';
 import { suggestionsFor } from '../zbctl/suggestions.js';
 import { accessOf, warnIfUnchecked } from './authorizations.js';
+import { confirmUnknownUsers } from './known-users.js';
 
 type Owner = Identity<OwnerType>;
 
@@ -40,9 +42,10 @@ interface Change extends ReadyRoleChange {
   readonly owner: Owner;
 }
 
-export async function grant(given: RoleArguments, rest: RestClient, options: OutputOptions): Promise<void> {
+export async function grant(given: RoleArguments, rest: RestClient, options: ConfirmOptions): Promise<void> {
   const role = checkedRole(given);
   const scopes = scopesOf(given);
+  await confirmUnknownUsers(given.owners, rest, options);
   await changeForEach(READY_ROLES_PATH, role, given, rest, options, ({ owner, changedScopes }) =>
     changedScopes.length === 0
       ? `The ${formatIdentity(owner)} already has the ready role ${role} for ${formatScopes(scopes)}.`

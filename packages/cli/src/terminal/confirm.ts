@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline/promises';
 import { CommandFailure, UsageFailure } from './failure.js';
 import { formatLines } from './format-text.js';
 
-interface ConfirmOptions {
+export interface ConfirmOptions {
   readonly yes?: boolean;
   readonly json?: boolean;
 }

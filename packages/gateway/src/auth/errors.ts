@@ -13,13 +13,11 @@ export function credentialsInvalid(): GrpcError {
 }
 
 export function tokenNamesNobody(claims: readonly string[]): GrpcError {
-  return unauthenticated(`Expected the token to name its caller in the claim ${claims.join(' or ')}`);
+  return unauthenticated(errorMessageOf('TOKEN_NAMES_NOBODY', claims.join(' or ')));
 }
 
 export function usernameUnverified(claim: string): GrpcError {
-  return unauthenticated(
-    `The claim ${claim} has an e-mail address that the provider has not verified (email_verified). Verify the address there.`,
-  );
+  return unauthenticated(errorMessageOf('USERNAME_UNVERIFIED', claim));
 }
 
 /** The error for a client address that has sent too many wrong passwords. The REST API responds to it with status 429. */
@@ -41,9 +39,7 @@ export function identityUnavailable(): GrpcError {
  * it.
  */
 export function signingKeysUnavailable(): GrpcError {
-  return unavailable(
-    'The token cannot be checked, because the gateway cannot fetch the signing keys of its issuer at present. Please try again later.',
-  );
+  return unavailable(errorMessageOf('SIGNING_KEYS_UNAVAILABLE'));
 }
 
 export function signingKeyWithdrawn(): GrpcError {

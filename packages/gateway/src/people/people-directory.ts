@@ -7,6 +7,7 @@ import { type Access, isPermitted, type PersonValue } from '@grevy/protocol';
 import { areGroupsClaimed } from '../auth/authentication-settings.js';
 import { isSameAddress, repeatsAddress } from '../auth/unverified-email.js';
 import type { GatewaySettings } from '../settings.js';
+import { areUsersStored } from '../identity/management-rules.js';
 import { type Holder, MembershipGraph } from './membership-graph.js';
 
 export type PersonType = 'USER' | 'GROUP';
@@ -51,7 +52,15 @@ export class PeopleDirectory {
     return (this.remembered.get(username)?.leftAt ?? 0) > 0;
   }
 
-  /** Returns the IDs of all known users or groups, except the users who have left. */
+  /**
+   * Whether a username belongs to nobody who has signed in at the identity provider. That a role or a task names it proves nothing,
+   * because it may be a person's name or address instead of their username.
+   */
+  isUnknownAtProvider(username: string): boolean {
+    return !areUsersStored(this.settings.authentication) && !this.remembered.has(username);
+  }
+
+  /** Returns the IDs of the users or groups that are stored, named by the identity data or seen at a sign-in, except those who have left. */
   ids(type: PersonType): ReadonlySet<string> {
     if (this.isComplete) return new Set((type === 'USER' ? this.#users : this.#groupNames).keys());
     if (type === 'GROUP') return new Set([...this.#mentioned.GROUP, ...this.#claimedGroupIds]);

@@ -5,7 +5,7 @@ import { Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { onLeave, useAddress } from '../address.js';
 import { useHealth } from '../frame/health.js';
-import { formatMissingPermission } from '../format/rejections.js';
+import { formatMissingPermission, formatProviderOutage } from '../format/rejections.js';
 import { Dialog } from '../parts/dialog.js';
 import { State } from '../parts/icon.js';
 import { NoticeBar } from '../parts/notice.js';
@@ -14,7 +14,7 @@ import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { CanWrite } from '../parts/write-button.js';
 import { Account } from '../sign-in/account.js';
 import { CurrentUser, useMissingPermission } from '../sign-in/permissions.js';
-import { NoAccess, SignIn } from '../sign-in/sign-in.js';
+import { NoAccess, ProviderOutage, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { ADMIN, AUTHORIZATIONS, READY_ROLES_SCREEN } from './address.js';
 import { AuthorizationsPage } from './authorizations.js';
@@ -35,12 +35,16 @@ export function App() {
   useEffect(() => onLeave(closeDialog), []);
   if (isSignedOut) return <SignIn screen="" problem={query.get('sign-in')} />;
   if (rejection?.status === 403) return <NoAccess reason={rejection.message} />;
+  if (health.isProviderDown && health.response === undefined) return <ProviderOutage />;
   const isUserKnown = health.response !== undefined;
   const user = health.response?.user ?? null;
   const [screen = usableScreens(user)[0]?.name ?? IDENTITY_KINDS.USER.plural, id] = path;
   const isLost = health.state === 'lost';
+  const lostText = health.isProviderDown
+    ? formatProviderOutage()
+    : 'No connection to the server. Trying again.';
   const warning = isLost
-    ? 'No connection to the server. Trying again.'
+    ? lostText
     : (rejection?.message ?? (security && whyPermissionsAreUnchecked(security)));
   return (
     <CanWrite.Provider value={health.canWrite}>

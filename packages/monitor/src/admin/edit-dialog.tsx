@@ -1,10 +1,13 @@
 /** Creates or changes a user, a group, a role, a tenant or a mapping rule. */
+import type { SecuritySettings } from '@grevy/api';
 import {
   fieldsOf,
   formatIdentity,
   IDENTITY_KINDS,
   type IdentityItem,
   idOf,
+  mayEndAdminRole,
+  OWN_RULE_WARNING,
   pathOf,
   type StoredType,
 } from '@grevy/api/identity';
@@ -15,23 +18,33 @@ import { Checkbox } from '../parts/checkbox.js';
 import { Field } from '../parts/field.js';
 import { usePasswordProblem } from '../sign-in/pages.js';
 import type { Needs } from '../sign-in/permissions.js';
+import { AcceptedRisk } from './accepted-risk.js';
 import { toIdentity } from './address.js';
 import { change } from './identity-data.js';
 
+interface EditDialogProps {
+  readonly type: StoredType;
+  readonly item?: IdentityItem;
+  readonly security: SecuritySettings;
+}
+
 /** The dialog that edits `item`, or creates a new entity if `item` is undefined. */
-export function EditDialog({ type, item }: { type: StoredType; item?: IdentityItem }) {
+export function EditDialog({ type, item, security }: EditDialogProps) {
   const { noun, plural, id: idField, fields } = IDENTITY_KINDS[type];
   const [values, setValues] = useState<IdentityItem>(item ?? {});
   const [password, setPassword] = useState('');
   const [repeated, setRepeated] = useState('');
   const [isSame, setSame] = useState(false);
+  const [isRiskAccepted, setRiskAccepted] = useState(false);
   const isNew = item === undefined;
   const isUser = type === 'USER';
   const identity = { type, id: idOf(type, values).trim() };
   const isBlank = (name: string) => (values[name] ?? '').trim() === '';
   const passwordProblem = usePasswordProblem(password);
   const setsPassword = isUser && (isNew || password !== '');
+  const mayLockOut = !isNew && mayEndAdminRole(security.ownMemberships, identity, item, values);
   const isReady =
+    (!mayLockOut || isRiskAccepted) &&
     identity.id !== '' &&
     fields.every(({ name, isRequired }) => isRequired !== true || !isBlank(name)) &&
     password === repeated &&
@@ -97,6 +110,14 @@ export function EditDialog({ type, item }: { type: StoredType; item?: IdentityIt
             ? 'The same person as a deleted user, who gets their tasks and requests back'
             : 'The same tenant as a deleted one, which gets its processes and instances back'}
         </Checkbox>
+      )}
+      {mayLockOut && (
+        <AcceptedRisk
+          warning={`${OWN_RULE_WARNING}.`}
+          acceptance="I accept that I may lose the role"
+          isAccepted={isRiskAccepted}
+          onChange={setRiskAccepted}
+        />
       )}
     </ActionDialog>
   );

@@ -21,6 +21,7 @@ import { get } from '../server/request.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
 import { IdField } from './known-ids.js';
+import { OwnerDialog } from './owner-dialog.js';
 import { capitalized } from './words.js';
 
 const ALL = '*';
@@ -55,7 +56,9 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
   };
   const isReady = grant.owner.id !== '' && grant.resource !== '' && permissions.length > 0;
   return (
-    <ActionDialog
+    <OwnerDialog
+      owner={grant.owner}
+      onChoose={given === undefined ? setOwner : undefined}
       title={given === undefined ? 'Grant permissions' : `Grant permissions to the ${formatIdentity(given)}`}
       action="Grant"
       isReady={isReady}
@@ -80,7 +83,7 @@ export function GrantDialog({ owner: given }: { owner?: Identity<OwnerType> }) {
         />
       )}
       <Permissions resourceType={resourceType} chosen={permissions} onChange={setPermissions} />
-    </ActionDialog>
+    </OwnerDialog>
   );
 }
 

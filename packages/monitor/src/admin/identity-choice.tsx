@@ -1,18 +1,8 @@
 /** The fields in which a user, a client, a group, a role, a tenant or a mapping rule is chosen. */
-import {
-  type Identity,
-  IDENTITY_KINDS,
-  type IdentityItem,
-  type IdentityType,
-  idOf,
-  searchPathOf,
-} from '@grevy/api/identity';
-import { containsWords } from '@grevy/api/search';
+import { type Identity, IDENTITY_KINDS, type IdentityType } from '@grevy/api/identity';
 import { SelectField, type SelectFieldProps } from '../parts/select.js';
-import { searchAll, useIdentityData, useSecurity } from './identity-data.js';
-import { capitalized, isExternal } from './words.js';
-
-const SUGGESTIONS = 50;
+import { useOfferedIdentities } from './offered-identities.js';
+import { capitalized } from './words.js';
 
 /** A select field that capitalizes its option labels. The labels are defined in lower case, because sentences use them too. */
 export function Choice<Value extends string>({ options, ...field }: SelectFieldProps<Value>) {
@@ -33,14 +23,10 @@ export function IdentityChoice<Type extends IdentityType>({
   onChange,
 }: IdentityChoiceProps<Type>) {
   const { type, id } = value;
-  const security = useSecurity().value;
-  const path = security === undefined || isExternal(type, security) ? undefined : searchPathOf(type);
-  const items = useIdentityData(path, (signal) => searchAll<IdentityItem>(path ?? '', signal)).value;
   const typed = id.trim();
-  const hasWords = containsWords(typed);
-  const suggested = (items ?? []).filter((item) => hasWords(Object.values(item).join(' ')));
+  const { offered, exact } = useOfferedIdentities(type, typed);
   // The ID may exist although the person may not see it, so only the server can reject it.
-  const isUnknown = typed !== '' && items?.some((item) => idOf(type, item) === typed) === false;
+  const isUnknown = typed !== '' && exact === null;
   return (
     <>
       <Choice
@@ -59,6 +45,11 @@ export function IdentityChoice<Type extends IdentityType>({
           value={id}
           onInput={({ currentTarget }) => onChange({ type, id: currentTarget.value })}
         />
+        {exact && exact.label !== exact.id && (
+          <em>
+            <bdi>{exact.label}</bdi>
+          </em>
+        )}
         {isUnknown && (
           <em>
             There is no {IDENTITY_KINDS[type].noun} ‘{typed}’ that you may see.
@@ -66,9 +57,9 @@ export function IdentityChoice<Type extends IdentityType>({
         )}
       </label>
       <datalist id="suggested-ids">
-        {suggested.slice(0, SUGGESTIONS).map((item) => (
-          <option key={idOf(type, item)} value={idOf(type, item)}>
-            {item['name']}
+        {offered.map((each) => (
+          <option key={each.id} value={each.id}>
+            {each.label}
           </option>
         ))}
       </datalist>

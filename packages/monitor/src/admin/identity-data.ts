@@ -2,13 +2,14 @@
  * Reads and changes identity data. The server sends no events when this data changes, so the page reloads it after each of its
  * own changes and when the window regains the focus.
  */
-import type { SearchPage, SecuritySettings } from '@grevy/api';
+import type { ListedPeople, PeopleRequest, SearchPage, SecuritySettings } from '@grevy/api';
 import {
   type ContainerType,
   type Identity,
   IDENTITY_KINDS,
   type IdentityItem,
   idOf,
+  PEOPLE_SEARCH_PATH,
   searchPathOf,
   SECURITY_PATH,
 } from '@grevy/api/identity';
@@ -53,6 +54,10 @@ export async function searchAll<Item>(
   );
   if (items.length < PAGE_ITEMS || page.endCursor === null) return items;
   return [...items, ...(await searchAll<Item>(path, signal, filter, page.endCursor))];
+}
+
+export function searchPeople(request: Partial<PeopleRequest>, signal?: AbortSignal): Promise<ListedPeople> {
+  return post(PEOPLE_SEARCH_PATH, request, signal);
 }
 
 export async function membersOf(container: Identity<ContainerType>, signal: AbortSignal) {

@@ -47,24 +47,27 @@ export function IdentityList({ type, security }: { type: StoredType; security: S
     <WriteButton
       class="primary"
       needs={[[type, 'CREATE']]}
-      onClick={() => openDialog(<EditDialog type={type} />)}
+      onClick={() => openDialog(<EditDialog type={type} security={security} />)}
     >
       New {noun}…
     </WriteButton>
   );
   return (
     <Page title={titleOf(type)} note={noteOn(type, security)} actions={isStored && create}>
-      {!isStored && <PeopleList />}
-      <Loaded query={items}>
-        {(rows) => (
-          <Table
-            rows={rows}
-            columns={columns}
-            textOf={(item) => Object.values(item).join(' ')}
-            whenEmpty={`There are no ${pluralOf(type)}${security.checksPermissions ? ' that you may see' : ''}.`}
-          />
-        )}
-      </Loaded>
+      {isStored ? (
+        <Loaded query={items}>
+          {(rows) => (
+            <Table
+              rows={rows}
+              columns={columns}
+              textOf={(item) => Object.values(item).join(' ')}
+              whenEmpty={`There are no ${pluralOf(type)}${security.checksPermissions ? ' that you may see' : ''}.`}
+            />
+          )}
+        </Loaded>
+      ) : (
+        <PeopleList />
+      )}
     </Page>
   );
 }

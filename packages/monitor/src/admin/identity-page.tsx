@@ -58,7 +58,7 @@ export function IdentityPage({ identity, security }: { identity: Identity; secur
     <>
       <WriteButton
         needs={[[type, 'UPDATE', id]]}
-        onClick={() => openDialog(<EditDialog type={type} item={item} />)}
+        onClick={() => openDialog(<EditDialog type={type} item={item} security={security} />)}
       >
         Edit…
       </WriteButton>

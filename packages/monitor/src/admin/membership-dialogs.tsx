@@ -12,15 +12,16 @@ import {
   pathOf,
 } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
-import { ActionDialog } from '../dialogs/action-dialog.js';
 import type { Needs } from '../sign-in/permissions.js';
 import { IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
+import { OwnerDialog } from './owner-dialog.js';
 
 export function AddMemberDialog({ container }: { container: Identity<ContainerType> }) {
   const [member, setMember] = useState<Identity<OwnerType>>({ type: 'USER', id: '' });
   return (
-    <ActionDialog
+    <OwnerDialog
+      onChoose={setMember}
       title={`Add a member to the ${formatIdentity(container)}`}
       {...addAction(container, trimmed(member))}
     >
@@ -30,7 +31,7 @@ export function AddMemberDialog({ container }: { container: Identity<ContainerTy
         value={member}
         onChange={setMember}
       />
-    </ActionDialog>
+    </OwnerDialog>
   );
 }
 
@@ -38,17 +39,17 @@ export function JoinDialog({ member }: { member: Identity<OwnerType> }) {
   const types = CONTAINER_TYPES.filter((type) => IDENTITY_KINDS[type].memberTypes.includes(member.type));
   const [container, setContainer] = useState<Identity<ContainerType>>({ type: types[0] ?? 'TENANT', id: '' });
   return (
-    <ActionDialog title={`Add the ${formatIdentity(member)}`} {...addAction(trimmed(container), member)}>
+    <OwnerDialog title={`Add the ${formatIdentity(member)}`} {...addAction(trimmed(container), member)}>
       <IdentityChoice label="To a" types={types} value={container} onChange={setContainer} />
-    </ActionDialog>
+    </OwnerDialog>
   );
 }
 
-function addAction(container: Identity<ContainerType>, member: Identity) {
+function addAction(container: Identity<ContainerType>, member: Identity<OwnerType>) {
   const needs: Needs = [[container.type, 'UPDATE', container.id === '' ? undefined : container.id]];
   const send = async () => {
     await change('PUT', pathOf(container, member));
     return { text: `Added the ${formatIdentity(member)} to the ${formatIdentity(container)}.` };
   };
-  return { action: 'Add', isReady: container.id !== '' && member.id !== '', needs, send };
+  return { owner: member, action: 'Add', isReady: container.id !== '' && member.id !== '', needs, send };
 }

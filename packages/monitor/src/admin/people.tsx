@@ -1,23 +1,23 @@
 /** Lists and shows the users of an OpenID Connect provider, with the data that Grevy stored at their last sign-in. */
-import type { ListedPeople, Person } from '@grevy/api';
-import { PEOPLE_SEARCH_PATH } from '@grevy/api/identity';
+import type { Person } from '@grevy/api';
+import { hasSignedIn } from '@grevy/api/identity';
 import { useState } from 'preact/hooks';
 import { numberText } from '../format/numbers.js';
 import { timeText } from '../format/times.js';
 import { Field } from '../parts/field.js';
-import { post } from '../server/request.js';
 import { toIdentity } from './address.js';
-import { useIdentityData } from './identity-data.js';
+import { searchPeople, useIdentityData } from './identity-data.js';
 import { type Column, Loaded, Table } from './parts.js';
 
 const NAME: Column<Person> = {
   title: 'Name',
-  cell: ({ username, name, departureDate }) => (
+  cell: (person) => (
     <>
-      <a class="link" href={toIdentity({ type: 'USER', id: username })}>
-        <bdi>{name ?? username}</bdi>
+      <a class="link" href={toIdentity({ type: 'USER', id: person.username })}>
+        <bdi>{person.name ?? person.username}</bdi>
       </a>
-      {departureDate !== null && <span class="soft"> · has left</span>}
+      {person.departureDate !== null && <span class="soft"> · has left</span>}
+      {!hasSignedIn(person) && <span class="soft"> · unknown username</span>}
     </>
   ),
 };
@@ -31,9 +31,7 @@ const FIELDS: readonly Column<Person>[] = [
 export function PeopleList() {
   const [text, setText] = useState('');
   const search = text.trim();
-  const people = useIdentityData(`people ${search}`, (signal) =>
-    post<ListedPeople>(PEOPLE_SEARCH_PATH, { search }, signal),
-  );
+  const people = useIdentityData(`people ${search}`, (signal) => searchPeople({ search }, signal));
   return (
     <>
       <div class="lookup">
@@ -67,8 +65,7 @@ export function PeopleList() {
 }
 
 export function usePerson(username: string | undefined): Person | undefined {
-  return useIdentityData(username, (signal) => post<ListedPeople>(PEOPLE_SEARCH_PATH, { username }, signal))
-    .value?.items[0];
+  return useIdentityData(username, (signal) => searchPeople({ username }, signal)).value?.items[0];
 }
 
 export function PersonFields({ person }: { person: Person }) {
@@ -79,17 +76,25 @@ export function PersonFields({ person }: { person: Person }) {
     { title: 'Has left', value: departureDate && timeText(departureDate) },
   ];
   return (
-    <dl class="fields">
-      {fields
-        .filter(({ value }) => value)
-        .map(({ title, value }) => (
-          <div key={title}>
-            <dt>{title}</dt>
-            <dd>
-              <bdi>{value}</bdi>
-            </dd>
-          </div>
-        ))}
-    </dl>
+    <>
+      {!hasSignedIn(person) && (
+        <p class="note">
+          Nobody is known to have signed in with this username. If it is a person’s name or e-mail address,
+          what is granted here does not reach them.
+        </p>
+      )}
+      <dl class="fields">
+        {fields
+          .filter(({ value }) => value)
+          .map(({ title, value }) => (
+            <div key={title}>
+              <dt>{title}</dt>
+              <dd>
+                <bdi>{value}</bdi>
+              </dd>
+            </div>
+          ))}
+      </dl>
+    </>
   );
 }

@@ -26,6 +26,7 @@ import type { Needs } from '../sign-in/permissions.js';
 import { Choice, IdentityChoice, trimmed } from './identity-choice.js';
 import { change } from './identity-data.js';
 import { IdChecklist } from './known-ids.js';
+import { OwnerDialog } from './owner-dialog.js';
 import { capitalized } from './words.js';
 
 export const GRANTS: Needs = [['AUTHORIZATION', 'CREATE', '*']];
@@ -66,7 +67,9 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
     return { text: `Granted the ready role ${role} to the ${formatIdentity(owner)}.` };
   };
   return (
-    <ActionDialog
+    <OwnerDialog
+      owner={owner}
+      onChoose={given.owner === undefined ? setOwner : undefined}
       title={
         given.role === undefined
           ? `Grant a ready role to the ${formatIdentity(owner)}`
@@ -111,7 +114,7 @@ export function GrantRoleDialog(given: { owner?: Identity<OwnerType>; role?: Rea
           }
         />
       ))}
-    </ActionDialog>
+    </OwnerDialog>
   );
 }
 

@@ -20,10 +20,10 @@ import { useContext, useState } from 'preact/hooks';
 import { go } from '../address.js';
 import { ActionDialog } from '../dialogs/action-dialog.js';
 import { counted } from '../format/numbers.js';
-import { Checkbox } from '../parts/checkbox.js';
 import type { Notice } from '../parts/stage.js';
 import { post } from '../server/request.js';
 import { CurrentUser } from '../sign-in/permissions.js';
+import { AcceptedRisk } from './accepted-risk.js';
 import { toList } from './address.js';
 import { change, membersOf, useIdentityData } from './identity-data.js';
 
@@ -125,15 +125,12 @@ function RemovalDialog({ title, text, action, removal, security, send, children 
         <p class="red">This is your own account. You will be signed out, and cannot sign in again.</p>
       )}
       {isOwnLoss && (
-        <div class="error-box own-loss">
-          <p class="message" role="alert">
-            {isLast === true && 'You are the only administrator. '}
-            {OWN_ADMIN_WARNING}.
-          </p>
-          <Checkbox isChecked={isAccepted} onChange={setAccepted}>
-            I want to give up the role
-          </Checkbox>
-        </div>
+        <AcceptedRisk
+          warning={`${isLast === true ? 'You are the only administrator. ' : ''}${OWN_ADMIN_WARNING}.`}
+          acceptance="I want to give up the role"
+          isAccepted={isAccepted}
+          onChange={setAccepted}
+        />
       )}
     </ActionDialog>
   );

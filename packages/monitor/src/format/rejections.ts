@@ -4,7 +4,7 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { DEFAULT_ID_PATTERN } from '@grevy/api/identity';
 import { inPlainWords } from '@grevy/api/plain-words';
 import { type ErrorKind, errorReasonOf } from '@grevy/protocol/error-reason';
-import { LOST_RESPONSE_ADVICE, Rejection } from '../server/request.js';
+import { isProviderOutage, LOST_RESPONSE_ADVICE, Rejection } from '../server/request.js';
 import type { Need } from '../sign-in/permissions.js';
 import { texts } from '../texts/texts.js';
 import { alreadyDoneText } from './already-done.js';
@@ -32,6 +32,7 @@ const NOT_ALLOWED = 'You are not allowed to do this.';
 
 export function formatRejection(error: unknown, mayModify = true): string {
   if (!(error instanceof Rejection)) return messageOf(error);
+  if (isProviderOutage(error)) return texts.signIn.problems.unreachable;
   if (error.reason !== undefined) return formatCorrectionReason(error.reason, undefined, mayModify);
   if (errorReasonOf(error.message)?.kind === 'ON_HOLD') return error.message;
   const plain = plainWordsOf(error.message);
@@ -40,6 +41,10 @@ export function formatRejection(error: unknown, mayModify = true): string {
   if (error.status === 502 || error.isUndecided) return `The response was lost. ${LOST_RESPONSE_ADVICE}`;
   if (error.status === 403) return `${NOT_ALLOWED} ${inPlainWords(error.message)}`;
   return alreadyDoneText(error.message) ?? inPlainWords(error.message);
+}
+
+export function formatProviderOutage(): string {
+  return `${texts.signIn.outage.title}. ${texts.signIn.outage.effect}`;
 }
 
 export function formatMissingPermission([type, permission, id]: Need): string {

@@ -5,6 +5,7 @@
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
 import { durationText, timeText } from '../format/times.js';
+import { texts } from '../texts/texts.js';
 import { type Health, HealthDialog } from './health.js';
 import { missingHistoryText } from './missing-history.js';
 
@@ -31,11 +32,13 @@ function notificationOf({
   state,
   lostSince,
   outage,
+  isProviderDown,
   behindMs,
   word,
   hold,
   response,
 }: Health): readonly [StateName, string, string] | undefined {
+  if (isProviderDown) return ['wait', `${texts.signIn.outage.title}.`, texts.signIn.outage.effect];
   if (outage !== undefined) return ['incident', 'The server is unavailable.', outage];
   if (state === 'lost') {
     const since = timeText((lostSince ?? new Date()).toISOString());

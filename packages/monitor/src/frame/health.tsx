@@ -8,10 +8,11 @@ import { Icon, type IconName } from '../parts/icon.js';
 import { ListTable } from '../parts/list-table.js';
 import { onConnection } from '../server/changes.js';
 import { noteMasks } from '../server/masks.js';
-import { get, Rejection } from '../server/request.js';
+import { get, isProviderOutage, Rejection } from '../server/request.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { noteSignedIn } from '../sign-in/personal-storage.js';
+import { texts } from '../texts/texts.js';
 import { gigabytes, numberText } from '../format/numbers.js';
 import { durationText, timeZoneText } from '../format/times.js';
 import { MissingHistoryDetails } from './missing-history.js';
@@ -31,6 +32,8 @@ export interface Health {
   readonly lostSince: Date | undefined;
   /** The error message of a server that responds but is unavailable, such as a gateway that reaches no broker. */
   readonly outage: string | undefined;
+  /** Whether the server cannot check the session, because the identity provider does not respond. */
+  readonly isProviderDown: boolean;
   readonly behindMs: number;
   readonly downPartitionIds: readonly number[];
   readonly hold: HoldPurpose | undefined;
@@ -44,6 +47,7 @@ export function useHealth(): Health {
   const [lostSince, setLostSince] = useState<Date>();
   const [rejection, setRejection] = useState<string>();
   const [outage, setOutage] = useState<string>();
+  const [isProviderDown, setProviderDown] = useState(false);
   // A layout effect starts the request early, because the navigation needs the user's permissions from the first response.
   useLayoutEffect(() => {
     let lostTimer: ReturnType<typeof setTimeout> | undefined;
@@ -64,9 +68,11 @@ export function useHealth(): Health {
           connected();
           setResponse(health);
           setRejection(undefined);
+          setProviderDown(false);
           setOutage(health.partitionsCount === 0 ? 'No broker of the cluster is reachable.' : undefined);
         },
         (error: unknown) => {
+          setProviderDown(isProviderOutage(error));
           setOutage(error instanceof Rejection && error.status === 503 ? error.message : undefined);
           if (error instanceof Rejection && error.status === 403) setRejection(error.message);
           else lost();
@@ -82,14 +88,17 @@ export function useHealth(): Health {
       stop();
     };
   }, []);
-  return { ...healthOf(response, lostSince, outage), rejection };
+  const health = { ...healthOf(response, lostSince, outage), rejection, isProviderDown };
+  return isProviderDown
+    ? { ...health, word: 'Sign-in is down', outage: `${texts.signIn.outage.title}.` }
+    : health;
 }
 
 function healthOf(
   response: ServerHealth | undefined,
   lostSince: Date | undefined,
   outage: string | undefined,
-): Omit<Health, 'rejection'> {
+): Omit<Health, 'rejection' | 'isProviderDown'> {
   const partitions = response?.partitions ?? [];
   const behindMs = Math.max(0, ...partitions.map(({ behindMs }) => behindMs));
   // The response omits partitions that have no leader, so a missing partition counts as down.

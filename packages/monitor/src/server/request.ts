@@ -2,6 +2,7 @@
 
 import type { BatchedResponse } from '@grevy/api';
 import type { CorrectionReason } from '@grevy/protocol/correction-reason';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
 import { isProxyFailure } from '@grevy/protocol/proxy-failure';
 import { tryParseJson } from '@grevy/protocol/try-parse-json';
@@ -24,6 +25,12 @@ export class Rejection extends Error {
   ) {
     super(message);
   }
+}
+
+/** Whether the server has rejected a request only because the identity provider does not respond. */
+export function isProviderOutage(error: unknown): boolean {
+  const kind = error instanceof Rejection ? errorReasonOf(error.message)?.kind : undefined;
+  return kind === 'SESSION_NOT_RENEWED' || kind === 'SIGNING_KEYS_UNAVAILABLE';
 }
 
 /** The error for a request that got no response from the server. */
@@ -221,6 +228,6 @@ interface ProblemDetail {
   readonly reason?: CorrectionReason;
 }
 
-function problemOf(text: string): ProblemDetail {
+export function problemOf(text: string): ProblemDetail {
   return tryParseJson(text) ?? {};
 }

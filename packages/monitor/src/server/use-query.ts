@@ -3,7 +3,7 @@ import type { Change } from '@grevy/api';
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { onChange } from './changes.js';
 import { askNextRound } from './rounds.js';
-import { askTogether, Rejection } from './request.js';
+import { askTogether, isProviderOutage, Rejection } from './request.js';
 
 export interface QueryState<Value> {
   /** The result of the query, or undefined until the first response. */
@@ -117,9 +117,10 @@ export function useQuery<Value>(
         if (!leave.signal.aborted) setResponse({ query, value });
       } catch (error) {
         if (leave.signal.aborted) return;
-        // If the server is unreachable, the last value stays on screen, and the banner reports the lost connection.
-        if (error instanceof Rejection) setResponse({ query, rejection: error });
-        else isStale = true;
+        // If the server or the identity provider is unreachable, the last value stays on screen, and the banner reports the outage.
+        if (error instanceof Rejection && !isProviderOutage(error)) setResponse({ query, rejection: error });
+        // No change notification announces the end of an outage, so the query is repeated.
+        isStale ||= !(error instanceof Rejection) || error.status === 503;
         minPauseMs = RETRY_MS;
       }
       // The pause grows with the response time. The first response time is not used for that, because it includes waiting for the

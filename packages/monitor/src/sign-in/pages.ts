@@ -1,7 +1,7 @@
 /** The three web pages (monitor, task list and admin page), and which of them a user may open. */
 import type { ServerHealth, SignedInUser } from '@grevy/api';
 import { BASE_PATH } from '../base-path.js';
-import { Rejection } from '../server/request.js';
+import { isProviderOutage, problemOf, Rejection } from '../server/request.js';
 import { never, type QueryState, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { may } from './permissions.js';
@@ -43,8 +43,10 @@ async function askHealth(signal: AbortSignal): Promise<ServerHealth> {
     signal,
   });
   noteSignInOf(response);
-  if (!response.ok) throw new Rejection(response.status, texts.signIn.problems.unreachable);
-  return (await response.json()) as ServerHealth;
+  if (response.ok) return (await response.json()) as ServerHealth;
+  const rejection = new Rejection(response.status, problemOf(await response.text()).detail ?? '');
+  const { unreachable, unavailable } = texts.signIn.problems;
+  throw new Rejection(response.status, isProviderOutage(rejection) ? unreachable : unavailable);
 }
 
 export function useOwnUser(): QueryState<SignedInUser | null> {
@@ -58,7 +60,7 @@ export function useOwnUser(): QueryState<SignedInUser | null> {
 export function usePasswordProblem(password: string): string | undefined {
   const { value: health, rejection } = useQuery('password length', askHealth, never);
   if (password === '') return '';
-  if (health === undefined) return rejection === undefined ? '' : texts.signIn.problems.unreachable;
+  if (health === undefined) return rejection === undefined ? '' : rejection.message;
   const { minPasswordLength } = health;
   return Array.from(password).length < minPasswordLength
     ? texts.signIn.newPassword.tooShort(minPasswordLength)

@@ -1,4 +1,5 @@
-/** The screens for users who are not signed in, or who may not open the page. */
+/** The screens for users who are not signed in, who may not open the page, or whose session cannot be checked. */
+import { isRefusal, SIGN_IN_PROBLEMS } from '@grevy/api/sign-in-problems';
 import type { ComponentChildren } from 'preact';
 import { OWN_ROOT, SIGN_IN_PAGE, toSignIn } from '../address.js';
 import { State } from '../parts/icon.js';
@@ -37,18 +38,37 @@ export function SignIn({ screen, problem }: { screen: string; problem: string | 
       </Gate>
     );
   }
+  const known =
+    problem === null ? undefined : (SIGN_IN_PROBLEMS.find((each) => each === problem) ?? 'refused');
   return (
     <Gate title={texts.signIn.title}>
       <p>{texts.signIn.why}</p>
-      {problem !== null && (
+      {known !== undefined && (
         <p class="red" role="alert">
-          <State name="cancelled" size={12} label="" />{' '}
-          {texts.signIn.problems[problem === 'expired' || problem === 'unreachable' ? problem : 'refused']}
+          <State name="cancelled" size={12} label="" /> {texts.signIn.problems[known]}
         </p>
       )}
       <a class="button primary" href={toSignIn()} data-outside ref={(link) => link?.focus()}>
         {texts.signIn.title}
       </a>
+      {/* The provider may still have a session for the refused account, with which it would sign the person in again at once. */}
+      {known !== undefined && isRefusal(known) && (
+        <a class="button" href={toSignIn('other')} data-outside>
+          {texts.signIn.otherAccount}
+        </a>
+      )}
+    </Gate>
+  );
+}
+
+/** The screen for a page that is opened while the identity provider is down. */
+export function ProviderOutage() {
+  return (
+    <Gate title={texts.signIn.outage.title}>
+      <p role="status">{texts.signIn.outage.effect}</p>
+      <button type="button" onClick={() => void signOut(OWN_ROOT)}>
+        {texts.signIn.signOut}
+      </button>
     </Gate>
   );
 }

@@ -2,6 +2,7 @@
 import { type ComponentChildren, Fragment } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { type Address, onLeave, redirect, useAddress } from '../address.js';
+import { formatProviderOutage } from '../format/rejections.js';
 import { useHealth } from '../frame/health.js';
 import { Loading } from '../parts/loading.js';
 import { NoticeBar } from '../parts/notice.js';
@@ -9,7 +10,7 @@ import { closeDialog, openDialog, useShown } from '../parts/stage.js';
 import { Logo, ThemeAndHelp, UserButton } from '../parts/top-bar-parts.js';
 import { CanWrite } from '../parts/write-button.js';
 import { CurrentUser } from '../sign-in/permissions.js';
-import { NoAccess, SignIn } from '../sign-in/sign-in.js';
+import { NoAccess, ProviderOutage, SignIn } from '../sign-in/sign-in.js';
 import { useSignedOut } from '../sign-in/signed-in.js';
 import { lacksTenant } from '../sign-in/tenants.js';
 import { texts } from '../texts/texts.js';
@@ -34,6 +35,7 @@ export function App() {
   }, []);
   if (isSignedOut) return <SignIn screen="" problem={address.query.get('sign-in')} />;
   if (health.rejection !== undefined) return <NoAccess reason={health.rejection} />;
+  if (health.isProviderDown && person === 'loading') return <ProviderOutage />;
   if (person === 'loading') return <Loading />;
   if (person === 'unknown') return <AskName />;
   const user = person.user ?? null;
@@ -62,7 +64,7 @@ export function App() {
       )}
       {health.state === 'lost' && (
         <p class="banner b-idle" role="status">
-          {texts.inbox.offline}
+          {health.isProviderDown ? formatProviderOutage() : texts.inbox.offline}
         </p>
       )}
       {health.state === 'held' && (

@@ -2,7 +2,7 @@
 import { inPlainWords } from '@grevy/api/plain-words';
 import { messageOf } from '@grevy/protocol/message-of';
 import { errorReasonOf } from '@grevy/protocol/error-reason';
-import { LostResponse, Rejection, Unreachable } from '../server/request.js';
+import { isProviderOutage, LostResponse, Rejection, Unreachable } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 
 export function formatProblem(error: unknown): string {
@@ -10,6 +10,7 @@ export function formatProblem(error: unknown): string {
   if (error instanceof LostResponse || (error instanceof Rejection && error.isUndecided))
     return problems.lostResponse;
   if (error instanceof Unreachable) return problems.unreachable;
+  if (isProviderOutage(error)) return texts.signIn.problems.unreachable;
   if (!(error instanceof Rejection)) return messageOf(error);
   const { kind, values: [first = '', second, third = ''] = [] } = errorReasonOf(error.message) ?? {};
   if (kind === 'TASK_CHANGE_DENIED') return problems.denied(third);

@@ -39,10 +39,27 @@ export const ENGLISH = {
     why: 'Sign in to continue.',
     problems: {
       expired: 'That took too long. Try again.',
-      refused: 'That did not work. The server’s log says why.',
+      denied: 'The sign-in was canceled, or the sign-in service does not let this account use Grevy.',
+      unverified:
+        'The e-mail address of this account is not verified. Verify it at the sign-in service, and try again.',
+      nameless:
+        'The sign-in service has sent no username for this account. Ask your administrator to check the setting usernameClaim.',
+      oversized:
+        'This account has too many groups or other details for a session. Ask your administrator to let the sign-in service send fewer.',
+      refused:
+        'Grevy and the sign-in service did not accept each other’s data. Ask your administrator, who finds the cause in the server’s log.',
+      unavailable: 'The server cannot check your account at present. Try again in a moment.',
+      providerSessionOpen:
+        'You are signed out of Grevy. The sign-in service did not respond, so your session there is still open. If others use this browser, delete its cookies, or sign out there later.',
       unreachable: 'The sign-in service does not respond. Try again in a moment.',
       wrongPassword: 'The username or the password is wrong.',
       tooManyAttempts: 'Too many wrong passwords. Try again in a few seconds.',
+    },
+    otherAccount: 'Use another account',
+    outage: {
+      title: 'The sign-in service does not respond',
+      effect:
+        'Until it does, this page cannot load or save anything. Processes keep running, and the page recovers by itself.',
     },
     noAdministrator:
       'This server has no administrator. To create the first one, run this command on the server’s own machine:',

@@ -44,10 +44,28 @@ export const GERMAN: Texts = {
     why: 'Melden Sie sich an, um fortzufahren.',
     problems: {
       expired: 'Das hat zu lange gedauert. Versuchen Sie es noch einmal.',
-      refused: 'Das hat nicht geklappt. Der Grund steht im Protokoll des Servers.',
+      denied:
+        'Die Anmeldung wurde abgebrochen, oder der Anmeldedienst lässt dieses Konto nicht für Grevy zu.',
+      unverified:
+        'Die E-Mail-Adresse dieses Kontos ist nicht bestätigt. Bestätigen Sie sie beim Anmeldedienst, und versuchen Sie es noch einmal.',
+      nameless:
+        'Der Anmeldedienst hat für dieses Konto keinen Benutzernamen gesendet. Bitten Sie Ihre Administration, die Einstellung usernameClaim zu prüfen.',
+      oversized:
+        'Dieses Konto hat zu viele Gruppen oder andere Angaben für eine Sitzung. Bitten Sie Ihre Administration, den Anmeldedienst weniger senden zu lassen.',
+      refused:
+        'Grevy und der Anmeldedienst haben ihre Daten gegenseitig nicht akzeptiert. Ihre Administration findet den Grund im Protokoll des Servers.',
+      unavailable: 'Der Server kann Ihr Konto gerade nicht prüfen. Versuchen Sie es gleich noch einmal.',
+      providerSessionOpen:
+        'Sie sind von Grevy abgemeldet. Der Anmeldedienst hat nicht geantwortet, daher ist Ihre Sitzung dort noch offen. Wenn andere diesen Browser nutzen, löschen Sie seine Cookies, oder melden Sie sich später dort ab.',
       unreachable: 'Der Anmeldedienst antwortet nicht. Versuchen Sie es gleich noch einmal.',
       wrongPassword: 'Der Benutzername oder das Passwort ist falsch.',
       tooManyAttempts: 'Zu viele falsche Passwörter. Versuchen Sie es in einigen Sekunden noch einmal.',
+    },
+    otherAccount: 'Anderes Konto verwenden',
+    outage: {
+      title: 'Der Anmeldedienst antwortet nicht',
+      effect:
+        'So lange kann diese Seite nichts laden oder speichern. Die Prozesse laufen weiter, und die Seite verbindet sich von selbst wieder.',
     },
     noAdministrator:
       'Dieser Server hat keinen Administrator. Den ersten legen Sie mit diesem Befehl auf dem Rechner des Servers an:',

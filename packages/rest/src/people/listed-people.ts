@@ -7,17 +7,39 @@ import { invalidArgument } from '../problem.js';
 import { matching, type Named } from './recipients.js';
 
 export function listPeople(directory: PeopleDirectory, request: PeopleRequest, access: Access): ListedPeople {
-  const { username, search, hasLeft, from, limit } = request;
+  const { username, search, hasLeft, from, limit, includeGroups } = request;
   if (from < 0) throw invalidArgument(`The value for from is '${from}' but must not be negative.`);
   const readable = [...new Set([...directory.ids('USER'), ...directory.remembered.keys()])]
     .filter((id) => (username ?? id) === id && mayReadIdentity('USER', id, access))
     .filter((id) => hasLeft === undefined || directory.hasLeft(id) === hasLeft)
     // Sort by ID first, so that people with the same name keep their order from page to page.
     .sort()
-    .map((id): Named => ({ type: 'USER', id, name: directory.nameOf('USER', id) }));
+    .map((id): Named => ({
+      type: 'USER',
+      id,
+      name: directory.nameOf('USER', id),
+      email: directory.emailOf(id),
+    }));
   const found = matching(readable, search);
   const items = found.slice(from, from + limit).map((each) => personOf(each, directory, access));
-  return { items, totalItems: found.length };
+  return {
+    items,
+    totalItems: found.length,
+    groups: includeGroups ? listGroups(directory, request, access) : undefined,
+  };
+}
+
+function listGroups(
+  directory: PeopleDirectory,
+  { search, limit }: PeopleRequest,
+  access: Access,
+): ListedPeople['groups'] {
+  const groups = [...directory.ids('GROUP')]
+    .filter((id) => mayReadIdentity('GROUP', id, access))
+    .map((id): Named => ({ type: 'GROUP', id, name: directory.nameOf('GROUP', id) }));
+  return matching(groups, search)
+    .slice(0, limit)
+    .map(({ id, name }) => ({ id, name }));
 }
 
 function personOf({ id, name }: Named, directory: PeopleDirectory, access: Access): Person {

@@ -5,10 +5,14 @@ import type { PeopleDirectory, PersonType } from '@grevy/gateway';
 import { clerkMayAssign } from '@grevy/identity';
 import type { Access } from '@grevy/protocol';
 
-export type Named = Omit<Recipient, 'canOpen'>;
+export interface Named extends Omit<Recipient, 'canOpen'> {
+  /** The e-mail address, if the search may match it. */
+  readonly email?: string | null;
+}
 
 /**
  * Returns the people in the directory whom the caller may see. Other people whom the tasks name are included with only their IDs.
+ * With an identity provider, a username counts as a person only after a sign-in.
  */
 export function knownPeople(
   directory: PeopleDirectory,
@@ -29,7 +33,8 @@ export function knownPeople(
     .flatMap(({ assignee, candidateUsers }) => candidateUsers.concat(assignee ?? []))
     .filter((username) => !directory.hasLeft(username));
   const groupIds = tasks.flatMap(({ candidateGroups }) => candidateGroups);
-  return [...ofType('USER', usernames), ...ofType('GROUP', [...ownGroupIds, ...groupIds])];
+  const users = ofType('USER', usernames).filter(({ id }) => !directory.isUnknownAtProvider(id));
+  return [...users, ...ofType('GROUP', [...ownGroupIds, ...groupIds])];
 }
 
 /** Selects the people to whom a clerk may hand all of these tasks over. */
@@ -55,14 +60,14 @@ export function candidatesAmong(
 }
 
 /**
- * Selects the people whose name or ID has every word, whatever its case and accents. An exact ID comes first, then names that begin
+ * Selects the people whose name, ID or address has every word, whatever its case and accents. An exact ID comes first, then names that begin
  * with the first word.
  */
 export function matching(people: readonly Named[], search: string): readonly Named[] {
   const hasWords = containsWords(search);
   const [first] = wordsIn(search);
   return people
-    .filter(({ name, id }) => hasWords(name ?? '', id))
+    .filter(({ name, id, email }) => hasWords(name ?? '', id, email ?? ''))
     .map((person) => {
       const label = person.name ?? person.id;
       const rank = person.id === search.trim() ? 0 : first?.spanIn(label)?.[0] === 0 ? 1 : 2;

@@ -110,12 +110,11 @@ export class BrowserSignIn {
     const sealed = sealedSessionOf(request.headers) ?? '';
     const cookie = await this.method.unseal(sealed);
     if (cookie !== undefined) await this.signOuts.add(sessionIdOf(sealed), cookie.forgetAtMs);
-    const location = await cookie?.endAtIssuer?.(browserRequest);
+    const { location, staysSignedIn = true } = (await cookie?.endAtIssuer?.(browserRequest)) ?? {};
     // The location is sent with status 204, and the web page navigates to it. A real redirect would only redirect the page's
     // `fetch` call, and not the browser window.
     if (location !== undefined) response.setHeader('location', location);
-    const marker =
-      location === undefined ? this.method.reauthenticationCookie?.(browserRequest.address) : undefined;
+    const marker = staysSignedIn ? this.method.reauthenticationCookie?.(browserRequest.address) : undefined;
     response.writeHead(204, { 'set-cookie': sessionCookies('', browserRequest).concat(marker ?? []) }).end();
   }
 }

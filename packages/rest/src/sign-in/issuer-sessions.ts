@@ -3,6 +3,7 @@
  * an authorization code. The session stores the resulting tokens, and each request is authenticated as if it had carried them
  * (ADR 73).
  */
+import { isRefusal, type SignInProblem } from '@grevy/api/sign-in-problems';
 import {
   claimsOf,
   type GatewayServices,
@@ -16,16 +17,17 @@ import { PAGES_ROOT } from '../http/pages.js';
 import type { PublicAddress } from '../http/public-address.js';
 import { type Credentials, groupsClaimIn, rememberPerson, type TokenClaimSettings } from '../http/sign-in.js';
 import { MAX_ID_TOKEN_HINT_LENGTH, REAUTHENTICATION_COOKIE_AGE_S, TOKEN_SESSION_IDLE_MS } from '../limits.js';
-import { problemOf } from '../problem.js';
 import { begunOf, cookiesToBegin, cookieToFinish } from './begun-sign-ins.js';
 import { addedClaimsOf, ClaimSources, restrictionsOf } from './claim-sources.js';
 import { cookieOf, cookieText, MAX_SPLIT_COOKIE_LENGTH } from './cookies.js';
 import { Issuer, type IssuerSettings, type Renewal, type Tokens } from './issuer.js';
 import { newSessionId, seal, sessionIdOf, unseal } from './seal.js';
 import type { ReadSecret } from './session-secret.js';
+import { causeOf, SignInFailure, signInProblemOf } from './sign-in-failure.js';
 import {
   type BrowserRequest,
   type GenuineCookie,
+  type IssuerSignOut,
   pageOf,
   type Session,
   sessionCookies,
@@ -48,9 +50,6 @@ const SIGN_IN = `${PAGES_ROOT}/sign-in`;
 const SIGNED_IN = `${PAGES_ROOT}/signed-in`;
 const BASE_URL = '{baseUrl}';
 const SIGNED_OUT = 'grevy-signed-out';
-
-/** Why a sign-in did not work; the page has a sentence for each. */
-type Failure = 'expired' | 'refused' | 'unreachable';
 
 export class IssuerSessions implements SignInMethod {
   readonly #issuer: Issuer;
@@ -138,22 +137,27 @@ export class IssuerSessions implements SignInMethod {
     };
   }
 
-  async #end(id: string, tokens: Tokens, { url, address }: BrowserRequest): Promise<string | undefined> {
+  async #end(id: string, tokens: Tokens, { url, address }: BrowserRequest): Promise<IssuerSignOut> {
     this.#renewals.forget(id);
-    const warn = (error: unknown): undefined => {
+    const warn = (error: unknown): void => {
       this.logger.warn({ cause: causeOf(error) }, 'The issuer could not be told of a sign-out');
     };
     if (tokens.refresh !== undefined) void this.#issuer.revoke(tokens.refresh).catch(warn);
-    if (this.settings.signsOutAtIssuer === false) return undefined;
+    if (this.settings.signsOutAtIssuer === false) return { location: undefined, staysSignedIn: true };
     const returnUri = this.settings.postLogoutUri?.replace(BASE_URL, () => address.baseUrl);
     const to = pageOf(url.searchParams.get('to'));
     // The ID token is sent as `id_token_hint`, because otherwise the issuer asks the user to confirm the sign-out. A very long
     // token is left out, because the issuer would reject the URL.
     const hint = (tokens.id?.length ?? 0) <= MAX_ID_TOKEN_HINT_LENGTH ? tokens.id : undefined;
-    const location = await this.#issuer
-      .signOutUrl(hint, returnUri ?? this.#redirectUri(address), to)
-      .catch(warn);
-    return location?.href;
+    try {
+      // An issuer that is down would leave the person on an error page, and let the next person at this browser in.
+      await this.#issuer.probe();
+      const location = await this.#issuer.signOutUrl(hint, returnUri ?? this.#redirectUri(address), to);
+      return { location: location?.href, staysSignedIn: location === undefined };
+    } catch (error) {
+      warn(error);
+      return { location: pageWith('providerSessionOpen', to, address), staysSignedIn: true };
+    }
   }
 
   async #begin(request: BrowserRequest): Promise<void> {
@@ -161,11 +165,11 @@ export class IssuerSessions implements SignInMethod {
     try {
       const { url, secrets } = await this.#issuer.begin(
         this.#redirectUri(request.address),
-        hasSignedOut(request),
+        hasSignedOut(request) || request.url.searchParams.get('account') === 'other',
       );
       redirect(request, url.href, cookiesToBegin({ ...secrets, to }, request));
     } catch (error) {
-      this.#fail(request, to, 'unreachable', error);
+      this.#fail(request, to, error);
     }
   }
 
@@ -178,7 +182,11 @@ export class IssuerSessions implements SignInMethod {
     }
     const begun = begunOf(request);
     if (begun === undefined) {
-      this.#fail(request, PAGES_ROOT, 'expired', new Error('The browser has not begun it, or long ago.'));
+      this.#fail(
+        request,
+        PAGES_ROOT,
+        new SignInFailure('expired', 'The browser has not begun it, or long ago.'),
+      );
       return;
     }
     const to = pageOf(begun.to);
@@ -194,7 +202,7 @@ export class IssuerSessions implements SignInMethod {
         cookies.push(cookieText(SIGNED_OUT, { value: '', sameSite: 'Lax' }, address));
       redirect(request, address.basePath + to, cookies);
     } catch (error) {
-      this.#fail(request, to, problemOf(error).status === 503 ? 'unreachable' : 'refused', error);
+      this.#fail(request, to, error);
     }
   }
 
@@ -249,7 +257,8 @@ export class IssuerSessions implements SignInMethod {
       );
       return this.#seal(id, { ...session, supplement: restrictions });
     }
-    throw new Error(
+    throw new SignInFailure(
+      'oversized',
       `The tokens take ${sealed.length} bytes in cookies, but ${MAX_SPLIT_COOKIE_LENGTH} are the limit. ` +
         'Let the issuer put fewer claims into them.',
     );
@@ -270,22 +279,20 @@ export class IssuerSessions implements SignInMethod {
     return (this.settings.redirectUri ?? BASE_URL + SIGNED_IN).replace(BASE_URL, () => baseUrl);
   }
 
-  #fail(request: BrowserRequest, to: string, failure: Failure, error: unknown): void {
+  #fail(request: BrowserRequest, to: string, error: unknown): void {
+    const problem = signInProblemOf(error);
     this.logger.warn({ cause: causeOf(error) }, 'A sign-in to the monitor has failed');
-    if (failure === 'refused')
+    if (isRefusal(problem))
       this.gateway.audit.signInFailed(undefined, 'The issuer has given no valid token', request.peer.address);
-    const page = new URL(to, 'http://grevy');
-    page.searchParams.set('sign-in', failure);
-    redirect(request, request.address.basePath + page.pathname + page.search, []);
+    redirect(request, pageWith(problem, to, request.address), []);
   }
 }
 
-/** Extracts only the messages of an error for the log, because the library's error objects may contain tokens. */
-function causeOf(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
-  const told = ['error', 'error_description'].map((name): unknown => Reflect.get(error, name));
-  const cause = error.cause instanceof Error ? [error.cause.message] : [];
-  return [error.message, ...told.filter((each) => typeof each === 'string'), ...cause].join(': ');
+/** Returns the address of a page that asks for a sign-in, and explains the problem. */
+function pageWith(problem: SignInProblem, to: string, { basePath }: PublicAddress): string {
+  const page = new URL(to, 'http://grevy');
+  page.searchParams.set('sign-in', problem);
+  return basePath + page.pathname + page.search;
 }
 
 function hasSignedOut({ incoming }: BrowserRequest): boolean {

@@ -14,11 +14,13 @@ import type { Runtime } from '@grevy/protocol';
 import { fetchWithin, retryAfterMsOf } from '@grevy/runtime/outgoing';
 import type { Configuration, CustomFetch, ServerMetadata, TokenEndpointResponse } from 'openid-client';
 import {
+  ISSUER_PROBE_TIMEOUT_MS,
   ISSUER_TIMEOUT_S,
   MAX_RENEWAL_BACKOFF_MS,
   MIN_RENEWAL_BACKOFF_MS,
   USER_INFO_TIMEOUT_S,
 } from '../limits.js';
+import { SignInFailure } from './sign-in-failure.js';
 
 export type ClientAuthentication = 'client_secret_basic' | 'client_secret_post';
 
@@ -69,7 +71,7 @@ export type Renewal =
   | { readonly kind: 'ended' }
   | { readonly kind: 'postponed'; readonly retryAfterMs: number; readonly cause: unknown };
 
-/** The outcome of a request to the token endpoint. `reply` is undefined if the issuer did not respond. */
+/** The outcome of a request to the token endpoint. `reply` is undefined if the issuer did not respond, or was not asked. */
 type Grant =
   | { readonly tokens: Tokens }
   | { readonly error: unknown; readonly reply: Response | undefined; readonly body: object };
@@ -138,6 +140,11 @@ export class Issuer {
       address.searchParams.get('iss') ?? undefined,
     );
     if ('tokens' in grant) return grant.tokens;
+    const code = address.searchParams.get('error') ?? textInClaim(grant.body, 'error') ?? '';
+    if (isUnanswered(grant.error) || (grant.reply?.status ?? 0) >= 500 || TEMPORARY_ERRORS.includes(code))
+      throw outage(grant.error);
+    if (code === 'access_denied')
+      throw new SignInFailure('denied', 'The issuer has denied the sign-in', { cause: grant.error });
     // A wrong issuer name gets its own error, because the library's message shows neither the expected nor the actual name.
     const claimed =
       textInClaim(claimsOf(textInClaim(grant.body, 'id_token') ?? ''), 'iss') ??
@@ -184,6 +191,19 @@ export class Issuer {
       if (REFUSALS.includes(status)) return {};
       throw error;
     });
+  }
+
+  /** Rejects unless the issuer responds. The endpoints for browsers are not tried, because the server may be unable to reach them. */
+  async probe(): Promise<void> {
+    const address = this.settings.endpoints?.token ?? this.#discoveryUrl;
+    const { status } = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, address, {
+      timeoutMs: ISSUER_PROBE_TIMEOUT_MS,
+    });
+    if (status >= 500) throw new Error(`${address} answered with status ${status}`);
+  }
+
+  get #discoveryUrl(): string {
+    return `${(this.settings.url ?? '').replace(/\/$/, '')}/.well-known/openid-configuration`;
   }
 
   /** Makes a refresh token useless, if the issuer offers that (RFC 7009). */
@@ -303,15 +323,15 @@ export class Issuer {
   #known(): Promise<ServerMetadata> {
     this.#metadata ??= this.#discover().catch((error: unknown) => {
       this.#metadata = undefined;
-      throw error;
+      throw outage(error);
     });
     return this.#metadata;
   }
 
   async #discover(): Promise<ServerMetadata> {
-    const { url = '', endpoints } = this.settings;
+    const { endpoints } = this.settings;
     if (endpoints !== undefined) return metadataOf(endpoints);
-    const address = `${url.replace(/\/$/, '')}/.well-known/openid-configuration`;
+    const address = this.#discoveryUrl;
     const timeoutMs = ISSUER_TIMEOUT_S * 1000;
     const response = await fetchWithin(MAX_ISSUER_RESPONSE_BYTES, address, { timeoutMs });
     if (!response.ok) throw new Error(`${address} answered with status ${response.status}`);
@@ -328,7 +348,18 @@ export class Issuer {
 type TokenRequest = (configuration: Configuration) => Promise<TokenEndpointResponse>;
 
 const limitedFetch: CustomFetch = (endpoint, { body = null, ...options }) =>
-  fetchWithin(MAX_ISSUER_RESPONSE_BYTES, endpoint, { ...options, body });
+  fetchWithin(MAX_ISSUER_RESPONSE_BYTES, endpoint, { ...options, body }).catch((error: unknown) => {
+    throw outage(error);
+  });
+
+function outage(cause: unknown): SignInFailure {
+  return new SignInFailure('unreachable', 'The issuer is unavailable', { cause });
+}
+
+/** Whether a request of the library got no response. The library wraps the error of `limitedFetch` in its own. */
+function isUnanswered(error: unknown): boolean {
+  return error instanceof SignInFailure || (error instanceof Error && isUnanswered(error.cause));
+}
 
 function metadataOf({ authorization, token, endSession }: IssuerEndpoints): ServerMetadata {
   return {

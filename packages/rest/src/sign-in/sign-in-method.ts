@@ -40,8 +40,15 @@ export interface GenuineCookie {
   readonly forgetAtMs: number;
   /** Returns the session, or undefined if the issuer has ended it. It rejects if that cannot be determined at present. */
   open(): Promise<Session | undefined> | Session;
-  /** Ends the session at the issuer too. Resolves to where the browser has to go for that, if anywhere. */
-  endAtIssuer?(request: BrowserRequest): Promise<string | undefined>;
+  /** Ends the session at the issuer too, as far as that is possible. */
+  endAtIssuer?(request: BrowserRequest): Promise<IssuerSignOut>;
+}
+
+export interface IssuerSignOut {
+  /** Where the browser has to go: to the issuer, or to a page that says why it cannot. */
+  readonly location: string | undefined;
+  /** Whether the browser keeps its session at the issuer. */
+  readonly staysSignedIn: boolean;
 }
 
 export function sealedSessionOf(headers: IncomingHttpHeaders): string | undefined {

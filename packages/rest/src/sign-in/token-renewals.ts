@@ -4,6 +4,7 @@
  * and a request with an older cookie gets the newest tokens. A session does not end because its issuer is busy or down.
  */
 import type { Runtime } from '@grevy/protocol';
+import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { BoundedMap } from '@grevy/runtime';
 import { MAX_SESSIONS, TOKEN_RENEWAL_MS } from '../limits.js';
 import { unavailable } from '../problem.js';
@@ -21,7 +22,7 @@ export interface TokenSession {
   readonly renewals: number;
   /**
    * Additional claims about the user, from the token that is not `proof` or from the UserInfo endpoint. The field is undefined if
-   * the claims did not fit into the cookie, or if an older release wrote the cookie.
+   * the claims did not fit into the cookie.
    */
   readonly supplement?: Supplement | undefined;
 }
@@ -68,7 +69,7 @@ export class TokenRenewals {
     // Unexpired tokens stay valid even after a rejected renewal, because another gateway may just have used the refresh token.
     if (this.runtime.now() < entry.session.tokens.expiresAtMs) return entry.session;
     if (entry.retryAtMs === Infinity) return undefined;
-    throw unavailable('The sign-in service cannot renew the session at present. Please try again later.');
+    throw unavailable(errorMessageOf('SESSION_NOT_RENEWED'));
   }
 
   async #renew(entry: Entry, refreshToken: string): Promise<void> {

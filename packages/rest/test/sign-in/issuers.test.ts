@@ -358,6 +358,46 @@ tableTest([
   expect(await nextPrompt()).toBeNull();
 });
 
+describe('a sign-in that fails', () => {
+  const groups = Array.from({ length: 2000 }, () => randomBytes(18).toString('hex'));
+
+  tableTest([
+    ['denied', { authorizationError: 'access_denied' }, {}],
+    ['unreachable', { authorizationError: 'temporarily_unavailable' }, {}],
+    ['nameless', {}, { [`${OIDC}_USERNAMECLAIM`]: 'upn' }],
+    ['oversized', { accessClaims: { groups } }, {}],
+  ])('tells the page the problem %s', async (problem, traits, settings) => {
+    const { url } = await startIssuer(traits);
+    const api = await apiForTest({ ...METHOD_OIDC, [`${OIDC}_ISSUERURI`]: url, ...settings });
+
+    expect(await new Browser(api).signIn()).toBe(`/tasklist?sign-in=${problem}`);
+  });
+
+  tableTest(['responds with 503', 'hangs up'])(
+    'blames an issuer that %s, and so does a sign-out',
+    async (outage) => {
+      const issuer = await startIssuer();
+      const browser = await signedIn({ ...METHOD_OIDC, [`${OIDC}_ISSUERURI`]: issuer.url });
+      const promptOf = async (each: Browser, query = '') =>
+        new URL((await each.fetch(`/operate/sign-in${query}`)).headers.get('location')).searchParams.get(
+          'prompt',
+        );
+      const other = new Browser(browser.api);
+      expect([await promptOf(other), await promptOf(other, '?account=other')]).toEqual([null, 'login']);
+      issuer.outage = outage;
+
+      expect(await other.signIn()).toBe('/tasklist?sign-in=unreachable');
+      const { headers } = await browser.fetch('/operate/sign-out?to=/tasklist', { method: 'POST' });
+
+      expect([headers.get('location'), await browser.me(), await promptOf(browser)]).toEqual([
+        '/tasklist?sign-in=providerSessionOpen',
+        401,
+        'login',
+      ]);
+    },
+  );
+});
+
 tableTest(['oidc', 'identity'])('takes each of several issuer names with %s, and no other', async (mode) => {
   const names = ['urn:inside', 'urn:outside'];
   const issuer = await startIssuer({ accessClaims: { iss: names[1] }, idClaims: { iss: names[1] } });
@@ -519,7 +559,7 @@ describe('an e-mail address', () => {
       expect(await bearer(api, issuer, accessClaims)).toMatchObject(
         isAccepted ? { username: email, roles: [] } : { status: 401 },
       );
-      expect(await new Browser(api).signIn()).toBe(isAccepted ? '/tasklist' : '/tasklist?sign-in=refused');
+      expect(await new Browser(api).signIn()).toBe(isAccepted ? '/tasklist' : '/tasklist?sign-in=unverified');
     },
   );
 

@@ -20,6 +20,8 @@ interface Traits {
   /** The only one that the client may use, although the discovery document lists both. */
   clientAuthentication?: 'basic' | 'post';
   lifeS?: number;
+  /** The error with which it sends every browser back. */
+  authorizationError?: string;
 }
 
 export async function startIssuer(traits: Traits = {}) {
@@ -37,6 +39,8 @@ export async function startIssuer(traits: Traits = {}) {
     refreshTokens: new Set<string>(),
     renewalRequests: 0,
     isThrottling: false,
+    /** How it fails the requests of the server. Browsers still get their code. */
+    outage: undefined as 'responds with 503' | 'hangs up' | undefined,
     async replaceKey() {
       ({ publicKey, privateKey } = await generateKeyPair('ES256'));
     },
@@ -54,6 +58,8 @@ export async function startIssuer(traits: Traits = {}) {
       response
         .writeHead(status, { 'content-type': 'application/json', ...headers })
         .end(JSON.stringify(body));
+    if (issuer.outage !== undefined && pathname !== '/authorize')
+      return issuer.outage === 'hangs up' ? response.destroy() : json(503, {});
     if (pathname.endsWith('/openid-configuration')) {
       return json(200, {
         issuer: url,
@@ -71,7 +77,9 @@ export async function startIssuer(traits: Traits = {}) {
         ? json(traits.userInfo, {})
         : json(200, { sub: 'mia', ...traits.userInfo });
     if (pathname === '/authorize') {
-      const location = `${query.get('redirect_uri')}?code=${query.get('nonce')}&state=${query.get('state')}`;
+      const { authorizationError: error } = traits;
+      const outcome = error === undefined ? `code=${query.get('nonce')}` : `error=${error}`;
+      const location = `${query.get('redirect_uri')}?${outcome}&state=${query.get('state')}`;
       return response.writeHead(302, { location }).end();
     }
     const form = new URLSearchParams(await text(request));

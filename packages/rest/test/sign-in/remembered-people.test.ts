@@ -189,3 +189,25 @@ it(
       ]);
   },
 );
+
+it('offers no username for a hand-over that only a role or a task names, and finds people and their groups', async () => {
+  const { api, headersOf, call, names } = await start(methodOidc);
+  await expect.poll(() => names({ ...RITA, email: 'rs@example.com' })).toEqual(['Rita']);
+  await call(ROOT, 'POST', '/grevy/ready-roles', { role: 'clerk', ownerType: 'USER', ownerId: 'Rita' });
+  await deployed(api, MODEL, 'review.bpmn', await headersOf(ROOT));
+  await call(ROOT, 'POST', '/process-instances', { processDefinitionId: 'review' });
+  const found = async (path, body?) => (await call(ROOT, 'POST', `${path}/search`, body)).body;
+  await expect.poll(async () => (await found('/user-tasks')).items).toHaveLength(1);
+  const userTaskKeys = (await found('/user-tasks')).items.map(({ userTaskKey }) => userTaskKey);
+
+  const { items } = await found('/grevy/people/recipients', { userTaskKeys });
+
+  expect(items.map(({ id }) => id)).toEqual(['/staff', RITA.sub]);
+  expect((await found('/grevy/people', { search: 'rs@example.com' })).items).toMatchObject([
+    { username: RITA.sub },
+  ]);
+  expect((await found('/grevy/people', { search: 'staff', includeGroups: true })).groups).toEqual([
+    { id: '/staff', name: null },
+  ]);
+  expect((await call(MIA, 'POST', '/grevy/people/search', { includeGroups: true })).body.groups).toEqual([]);
+});
