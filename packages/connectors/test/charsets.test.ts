@@ -49,6 +49,7 @@ describe('a response that is not UTF-8 and declares no charset', () => {
 
   it.each([
     [{}, {}],
+    [{ resultExpression: '={id: response.id, ok: response != null}' }, { id: null, ok: true }],
     [{ resultExpression: '={status: response.status, reason: reason}' }, { status: 200, reason: 'OK' }],
     [{ resultExpression: '={id: if status = 201 then body.a else 0}' }, { id: 0 }],
     [{ errorExpression: '=if response.status != 200 then bpmnError(response.body.a) else null' }, {}],

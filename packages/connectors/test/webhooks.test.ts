@@ -495,12 +495,15 @@ describe('a request that cannot be read', () => {
     expect(runtime.listeners).toMatchObject([{ eventProblem: undefined }]);
   });
 
-  it('is no problem if its sender is not authenticated', async () => {
-    const { call, runtime } = await serving([starts(SIGNED)]);
+  it.each([SIGNED, keyAt('headers.key')])(
+    'is no problem if its sender is not authenticated: %j',
+    async (guard) => {
+      const { call, runtime } = await serving([starts(guard)]);
 
-    expect(await call('{', JSON_TYPE)).toMatchObject({ status: 401 });
-    expect(runtime.listeners).toMatchObject([{ eventProblem: undefined }]);
-  });
+      expect(await call('{', JSON_TYPE, { url: '/inbound/paid?a=%FF' })).toMatchObject({ status: 401 });
+      expect(runtime.listeners).toMatchObject([{ eventProblem: undefined }]);
+    },
+  );
 
   it('is taken by a model that reads only its document', async () => {
     const { call, store } = await serving([starts({ resultExpression: '={file: documents[1]}' })]);

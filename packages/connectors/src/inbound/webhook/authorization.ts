@@ -54,7 +54,9 @@ function apiKeyGuardOf(properties: ElementProperties): Guard {
       // If the element has no expression that locates the key, the key is read from `Authorization: Bearer KEY`, which is the
       // default of the connector templates.
       const given = properties.has(LOCATOR)
-        ? properties.evaluateOrNull(LOCATOR, { request: await requestValueOf(request, parsesBody) })
+        ? properties.evaluateOrNull(LOCATOR, {
+            request: await requestValueOf(request, properties.expression(LOCATOR)),
+          })
         : (request.headers['authorization']?.split(' ')[1] ?? null);
       if (typeof given === 'object' || !equalsInConstantTime(String(given), key))
         throw new WebhookRejection(401, 'The API key is missing or wrong.');

@@ -15,7 +15,7 @@ import { isOutdated } from '../inbound-message.js';
 import type { ListenerContext } from '../listener-context.js';
 import type { Guard } from './guard.js';
 import { documentsOf, eventOf } from './webhook-event.js';
-import { mayReadBody, requestValueOf, type WebhookRequest } from './webhook-request.js';
+import { requestValueOf, type WebhookRequest } from './webhook-request.js';
 import {
   rejectionOf,
   responseOf,
@@ -92,10 +92,9 @@ async function verification(
   { context: { properties, log }, guardsOf }: Webhook,
 ): Promise<WebhookResponse | undefined> {
   if (guardsOf === undefined || !properties.has(VERIFICATION)) return undefined;
-  const needsBody = mayReadBody(properties.expression(VERIFICATION));
   // A request with an unreadable body is not treated as a verification challenge from the webhook's sender. It is rejected later,
   // after its credentials have been checked.
-  const value = await requestValueOf(request, needsBody).catch(() => undefined);
+  const value = await requestValueOf(request, properties.expression(VERIFICATION)).catch(() => undefined);
   if (value === undefined) return undefined;
   try {
     const result = properties.evaluate(VERIFICATION, { ...value, request: value });

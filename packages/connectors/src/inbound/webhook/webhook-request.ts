@@ -60,11 +60,14 @@ export function mayReadBody(expression = ''): boolean {
 
 /**
  * Returns the value that expressions see as `request`.
+ * @param expression the only expression that gets the value. What it does not read is not parsed, so it cannot be rejected for that.
  * @throws WebhookRejection if the query or the body cannot be read
  */
-export async function requestValueOf(request: WebhookRequest, needsBody = true) {
+export async function requestValueOf(request: WebhookRequest, expression = 'request') {
+  const needsBody = mayReadBody(expression);
   const body = needsBody ? (await request.content()).body : null;
-  return { body, headers: request.headers, params: Object.fromEntries(request.parameters()) };
+  const params = needsBody || /\bparams\b/.test(expression) ? Object.fromEntries(request.parameters()) : {};
+  return { body, headers: request.headers, params };
 }
 
 function parametersOf(query: string): ReadonlyMap<string, string> {
