@@ -1,6 +1,6 @@
 // One engine as a partition of a benchmark runs it: commands get positions, follow-ups that do not fit a batch are
 // processed behind it.
-import { BatchWriter, encodeRecord, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { BatchWriter, encodeRecord, positionCountOf, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { DEFAULT_LIMITS, EMPTY_ATTACHMENT, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 
 export const START_TIME = 1_714_564_800_000;
@@ -72,7 +72,7 @@ export class BenchPartition {
         for (const record of result.records) encodeRecord(this.#writer, record);
         this.logBytes += this.#writer.bytes().length;
       }
-      this.#position += result.records.length;
+      this.#position += positionCountOf(result.records);
       this.records += result.records.length + (queue[head].sourceRecordPosition === -1 ? 1 : 0);
       for (const record of result.records) {
         if (record.recordType === 'COMMAND' && !record.processedInBatch) queue.push(record);

@@ -4,7 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { BatchReader, decodeRecord, keyToText, type AnyRecord } from '@grevy/protocol';
+import { decodeRecords, keyToText, type AnyRecord } from '@grevy/protocol';
 import { LocalLog } from '@grevy/test-support/log/local-log.mjs';
 import { afterAll, describe, expect, it } from 'vitest';
 import { GatewayCalls } from '@grevy/test-support/gateway/gateway-calls';
@@ -122,11 +122,7 @@ async function recordsOf(dataDirectory: string): Promise<readonly AnyRecord[]> {
     partitionId: 1,
   });
   const records: AnyRecord[] = [];
-  for await (const batch of log.read(1)) {
-    const reader = new BatchReader(batch.payload);
-    for (let position = batch.firstPosition; position <= batch.lastPosition; position += 1)
-      records.push(decodeRecord(reader));
-  }
+  for await (const batch of log.read(1)) records.push(...decodeRecords(batch.payload));
   await log.close();
   return records;
 }

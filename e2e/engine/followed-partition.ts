@@ -1,7 +1,7 @@
 // A partition in a thread of its own, whose log is read and replayed here: so a test sees its records and its state.
 import {
   BatchReader,
-  decodeRecord,
+  decodeRecord, expandDocuments,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   NO_KEY,
@@ -102,12 +102,12 @@ export class FollowedPartition implements ClientPartition {
       const batch = await this.cursor.next(durablePosition);
       if (batch === undefined) return;
       const reader = new BatchReader(batch.payload);
-      for (let position = batch.firstPosition; position <= batch.lastPosition; position += 1) {
+      while (!reader.atEnd) {
         const record = decodeRecord(reader);
         this.#engine.replay(record);
         const { attachment } = reader.previous;
         if (attachment !== undefined) this.#engine.replayAttachment(attachment);
-        this.onRecord(record);
+        for (const each of expandDocuments([record])) this.onRecord(each);
       }
     }
   }

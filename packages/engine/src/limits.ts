@@ -260,6 +260,15 @@ export const MAX_INPUT_COLLECTION_SHARE = 0.25;
 /** An output collection of at least this many characters is written item by item, and a shorter one whole (ADR 244). */
 export const MIN_ITEMWISE_LIST_LENGTH = 512;
 
+/**
+ * The variables of a start are stored as one document only up to this length (ADR 380). Reading one member of an evicted
+ * document loads all the others, and a few long values gain nothing from sharing a record.
+ */
+export const MAX_VARIABLE_DOCUMENT_LENGTH = 32_768;
+
+/** The memory that a member of a variable document takes besides its text, for its name and its offsets. */
+export const DOCUMENT_MEMBER_BYTES = 64;
+
 /** Lists of fewer items are evaluated anew instead of being remembered (kernel/loop-caches.ts). */
 export const MIN_REMEMBERED_ITEMS = 32;
 

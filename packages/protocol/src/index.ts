@@ -89,7 +89,8 @@ export {
   RECORD_FORMATS,
   type RecordFormat,
 } from './schema/since.js';
-export { decodeRecords, JsonDemand, StoredRecords } from './stored-records.js';
+export { decodeRecords, decodeStoredRecords, JsonDemand, StoredRecords } from './stored-records.js';
+export * from './variable-documents.js';
 export {
   type BacklogReason,
   PROBLEM_KINDS,

@@ -11,10 +11,12 @@ import type { Key } from './key.js';
 import { decodeRecord, envelopeOf, NO_DETAILS, readHeader, type RecordHeader } from './record-codec.js';
 import { dependsOnValue, envelopeInFormat, isIntentShownIn } from './record-format/record-in-format.js';
 import { kindToJson, recordToJsonIn } from './record-json.js';
-import type { RecordKind } from './record-kind.js';
-import type { AnyRecord, RecordEnvelope } from './record.js';
+import { recordKind, type RecordKind } from './record-kind.js';
+import { type AnyRecord, RECORD_TYPES, type RecordEnvelope } from './record.js';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from './schema/since.js';
 import type { ValueType } from './value-types.js';
+import { variable, variableIntents, type VariableValue } from './values/variable.js';
+import { documentMembers, expandDocument, isDocumentCreated, variablesOfDocument } from './variable-documents.js';
 
 /**
  * Remembers what exporters have asked for so far: the JSON of certain value types, or decoded records. When the next batch is
@@ -209,10 +211,27 @@ function withoutJson(records: readonly AnyRecord[], format: RecordFormat): Batch
 }
 
 /**
- * Decodes the records of a payload, in order.
+ * Decodes the records of a payload, in order, with one record for each position.
  * @throws {DecodeError} if the bytes are not records, or are records of a newer version
  */
 export function decodeRecords(payload: Uint8Array): readonly AnyRecord[] {
+  const reader = new BatchReader(payload);
+  const records: AnyRecord[] = [];
+  while (!reader.atEnd) {
+    const record = decodeRecord(reader);
+    if (isDocumentCreated(record)) {
+      checkDocument(record.value, reader);
+      records.push(...expandDocument(record));
+    } else records.push(record);
+  }
+  return records;
+}
+
+/**
+ * Like `decodeRecords`, but leaves each document of variables as one record.
+ * @throws {DecodeError} if the bytes are not records, or are records of a newer version
+ */
+export function decodeStoredRecords(payload: Uint8Array): readonly AnyRecord[] {
   const reader = new BatchReader(payload);
   const records: AnyRecord[] = [];
   while (!reader.atEnd) records.push(decodeRecord(reader));
@@ -224,10 +243,45 @@ function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
   const envelopes: RecordEnvelope[] = [];
   while (!reader.atEnd) {
     const header = readHeader(reader);
+    if (header.kind.intent === 'DOCUMENT_CREATED') {
+      forEachMember(header, reader, (member) => envelopes.push(envelopeOf(member, reader)));
+      continue;
+    }
     envelopes.push(envelopeOf(header, reader));
     if (!reader.previous.hasSameValue) header.kind.schema.skip(reader);
   }
   return envelopes;
+}
+
+/**
+ * Reads the value of a DOCUMENT_CREATED event, and visits the CREATED event of each member as if the reader had just read its
+ * header.
+ */
+function forEachMember(
+  header: RecordHeader,
+  reader: BatchReader,
+  visit: (member: RecordHeader, value: VariableValue) => void,
+): void {
+  const document = variable.decode(reader);
+  checkDocument(document, reader);
+  const kind = recordKind(RECORD_TYPES.indexOf('EVENT'), header.kind.valueTypeId, variableIntents.CREATED.number) ?? header.kind;
+  const { previous } = reader;
+  const { position } = previous;
+  variablesOfDocument(document).forEach((value, index) => {
+    previous.position = position + index;
+    visit({ ...header, kind, key: (header.key + index) as Key }, value);
+  });
+  previous.position = position;
+}
+
+/** @throws {DecodeError} if the document does not have one member for each position that its record takes */
+function checkDocument({ value, itemIndex }: VariableValue, reader: BatchReader): void {
+  try {
+    if (documentMembers(value).names.length === itemIndex + 1) return;
+  } catch {
+    // A text that is not JSON is reported like a wrong count.
+  }
+  throw reader.error(`Expected a document of ${itemIndex + 1} variables, but it has others`);
 }
 
 const json = new JsonBytes();
@@ -262,32 +316,20 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
   const shared = { sourceRecordPosition: 0, timestamp: 0, length: 2 };
   json.reset();
   valueEnds.fill(0);
-  while (!reader.atEnd) {
-    const header = readHeader(reader);
+
+  /** Adds a record whose value has been converted or skipped. */
+  function add(header: RecordHeader, isAskedFor: boolean): void {
     const { kind, key } = header;
     const { valueTypeId } = kind;
-    const isAskedFor = demand.has(kind.valueType);
     positions.push(previous.position);
     timestamps.push(previous.timestamp);
     kinds.push(kind);
-    if (!previous.hasSameValue) {
-      valueStarts[valueTypeId] = json.length;
-      reader.hasMetNewerFields = false;
-      if (isAskedFor) {
-        kind.schema.copyJson[format](reader, json);
-        json.write(END);
-      } else {
-        kind.schema.skip(reader);
-      }
-      valueEnds[valueTypeId] = json.length;
-      valueDecides[valueTypeId] = Number(dependsOnValue(format, kind.valueType, reader.hasMetNewerFields));
-    }
     if (valueDecides[valueTypeId] === 1 || !kind.formats.includes(format)) {
       (doubtful ??= new Set()).add(records.length);
     }
     if (!isAskedFor) {
       records.push(undefined);
-      continue;
+      return;
     }
     const start = valueStarts[valueTypeId] ?? 0;
     const end = valueEnds[valueTypeId] ?? 0;
@@ -302,6 +344,35 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
     const integersLength = integerLength(position) + keyLength(key) + shared.length;
     const length = head.constantLength + integersLength + end - start;
     records.push({ head, sourceRecordPosition, key, start, end, length });
+  }
+
+  while (!reader.atEnd) {
+    const header = readHeader(reader);
+    const { kind } = header;
+    const { valueTypeId } = kind;
+    const isAskedFor = demand.has(kind.valueType);
+    if (kind.intent === 'DOCUMENT_CREATED') {
+      forEachMember(header, reader, (member, value) => {
+        valueStarts[valueTypeId] = json.length;
+        if (isAskedFor) json.write(utf8Bytes(`${variable.toJson(value, format)}}`));
+        valueEnds[valueTypeId] = json.length;
+        add(member, isAskedFor);
+      });
+      continue;
+    }
+    if (!previous.hasSameValue) {
+      valueStarts[valueTypeId] = json.length;
+      reader.hasMetNewerFields = false;
+      if (isAskedFor) {
+        kind.schema.copyJson[format](reader, json);
+        json.write(END);
+      } else {
+        kind.schema.skip(reader);
+      }
+      valueEnds[valueTypeId] = json.length;
+      valueDecides[valueTypeId] = Number(dependsOnValue(format, kind.valueType, reader.hasMetNewerFields));
+    }
+    add(header, isAskedFor);
   }
   return { positions, timestamps, kinds, records, bytes: json.bytes().slice(), doubtful };
 }

@@ -2,8 +2,7 @@
 import { DEFAULT_LIMITS, NO_JOB_STREAMS, type EngineLimits, type StateSettings } from '@grevy/engine';
 import { VolatileLog, type Leadership, type LogCursor } from '@grevy/log';
 import {
-  BatchReader,
-  decodeRecord,
+  decodeRecords,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   NO_KEY,
@@ -232,8 +231,7 @@ export class PartitionFixture {
     const start = await this.log.find('start');
     if (start.entry === end.entry) return records;
     for await (const { payload, cursor } of this.log.follow(start, new AbortController().signal)) {
-      const reader = new BatchReader(payload);
-      while (!reader.atEnd) records.push(decodeRecord(reader));
+      for (const record of decodeRecords(payload)) records.push(record);
       if (cursor.entry >= end.entry) break;
     }
     return records;

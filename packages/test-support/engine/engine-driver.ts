@@ -1,6 +1,9 @@
 // Drives one engine as a partition does, without a log on disk: commands get positions, batches are processed one after
 // the other, time moves only when a test says so.
 import {
+  expandDocuments,
+  isDocumentCreated,
+  lastPositionOf,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   LATEST_FEATURE_LEVEL,
@@ -59,6 +62,7 @@ export interface EngineDriverOptions {
 export type CommandTarget = Pick<EngineDriver, 'send'>;
 
 export class EngineDriver {
+  /** One record for each position, so the variables of a start are single records, as exporters get them. */
   readonly records: AnyRecord[] = [];
   readonly responses: EngineResponse[] = [];
   readonly postCommitTasks: PostCommitTask[] = [];
@@ -70,6 +74,9 @@ export class EngineDriver {
   #paused: (readonly [AnyRecord, number])[] | undefined;
 
   readonly #attachments = new Map<AnyRecord | undefined, Uint8Array[]>();
+
+  /** The documents of variables that the engine has written, by their first position. */
+  readonly #documents = new Map<number, AnyRecord>();
 
   #engine: Engine;
 
@@ -85,6 +92,21 @@ export class EngineDriver {
     return this.engine.state;
   }
 
+  /** The records as a log stores them, where the variables of a start may be one record. */
+  get storedRecords(): AnyRecord[] {
+    return this.#stored(this.records);
+  }
+
+  #stored(records: readonly AnyRecord[]): AnyRecord[] {
+    let documentEnd = 0;
+    return records.flatMap((record) => {
+      const document = this.#documents.get(record.position);
+      if (document === undefined) return record.position <= documentEnd ? [] : [record];
+      documentEnd = lastPositionOf(document);
+      return [document];
+    });
+  }
+
   /** Goes on with an engine that knows only what is in the log. */
   restart(): void {
     this.#engine = this.replayed();
@@ -92,6 +114,7 @@ export class EngineDriver {
 
   /** Goes on as if a release with this feature level had written the log so far. */
   restartOnLogOf(featureLevel: number): void {
+    this.#documents.clear();
     this.records.push(...olderLog(this.records.splice(0), featureLevel));
     this.restart();
   }
@@ -99,7 +122,7 @@ export class EngineDriver {
   /** A new engine that has replayed the first records of the log, or all of them. */
   replayed(recordCount = this.records.length): Engine {
     const engine = this.#newEngine();
-    for (const record of this.records.slice(0, recordCount)) {
+    for (const record of this.#stored(this.records.slice(0, recordCount))) {
       engine.replay(record);
       for (const attachment of this.#attachments.get(record) ?? []) engine.replayAttachment(attachment);
     }
@@ -207,7 +230,8 @@ export class EngineDriver {
     const queue = [...commands];
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const result = this.engine.process(next, this.records.length + 1, this.now, requestIdOf(next));
-      for (const record of result.records) this.#write(record);
+      for (const record of result.records.filter(isDocumentCreated)) this.#documents.set(record.position, record);
+      for (const record of expandDocuments(result.records)) this.#write(record);
       this.responses.push(...result.responses);
       const tasks = [...result.postCommitTasks, ...this.#emptyOutbox(result.attachment)];
       this.postCommitTasks.push(...tasks);

@@ -6,7 +6,7 @@
  *  2. After the same records all replays have the same state and the same unprocessed commands.
  */
 import { ATTACHMENT_CODEC, type Engine, isElementCommand } from '@grevy/engine';
-import { type AnyRecord, BatchReader, decodeRecord, invariant } from '@grevy/protocol';
+import { type AnyRecord, BatchReader, decodeRecord, invariant, lastPositionOf } from '@grevy/protocol';
 import { Fifo } from './command-queue.js';
 import type { Moment } from './moment.js';
 import type { CoreSettings } from './core-settings.js';
@@ -71,6 +71,8 @@ export class Replay {
       // Positions are normally consecutive. After a restore, a batch of LOWEST_KEY records can skip a range of positions, so take
       // the position from the record itself.
       if (record.valueType === 'LOWEST_KEY') position = record.position;
+      // A document of variables takes one position for each member.
+      position += lastPositionOf(record) - record.position;
       if (position > this.#position) {
         this.engine.replay(record);
         if (attachment !== undefined) this.engine.replayAttachment(attachment);

@@ -2,7 +2,7 @@
  * One turn of the partition's loop: commands that arrived become log records, waiting commands are processed, and all
  * of it becomes one batch on the log (ADR 266).
  */
-import { invariant, type AnyRecord, type Key } from '@grevy/protocol';
+import { invariant, lastPositionOf, type AnyRecord, type Key } from '@grevy/protocol';
 import {
   type Attachment,
   ATTACHMENT_CODEC,
@@ -39,7 +39,7 @@ export interface EngineException {
 
 export interface TurnResult {
   readonly firstPosition: number;
-  /** The number of records that the turn has written, which is 0 if there is nothing to append to the log. */
+  /** The number of positions that the turn's records take, which is 0 if there is nothing to append to the log. */
   readonly recordCount: number;
   readonly payload: Uint8Array;
   readonly responses: readonly EngineResponse[];
@@ -255,7 +255,7 @@ export class Turn {
       'Records must have consecutive positions',
     );
     this.writer.append(record, attachment);
-    this.#recordCount += 1;
+    this.#recordCount = lastPositionOf(record) + 1 - this.start.firstPosition;
   }
 
   #commandRecord({ command, authorizedTenants, operationReference, sender }: IncomingCommand): AnyRecord {

@@ -29,7 +29,7 @@ import { isServerExporterId } from './missing-exporters.js';
 import type { PausablePhase } from './pause-file.js';
 import { oldestBaseOf, type StoredPosition } from './position-store.js';
 import type { RecordFeed } from './record-feed.js';
-import { RecordSelection, type SelectableRecord } from './record-selection.js';
+import { RecordSelection } from './record-selection.js';
 import { confined } from './uncaught-errors.js';
 import type { WakeUp } from './wake-up.js';
 import { takesJobVariables, WholeJobs } from './whole-jobs.js';
@@ -49,7 +49,7 @@ export interface ExportingContext {
   readonly phase: () => PausablePhase;
   readonly committedPosition: () => number;
   /** Called with the records that an exporter has received or filtered out. */
-  readonly onPassed: (records: readonly SelectableRecord[]) => void;
+  readonly onPassed: (records: readonly (AnyRecord | ExportedRecord)[]) => void;
   /** Called when the status has changed and has to be published at once. */
   readonly onChange: () => void;
 }

@@ -20,7 +20,10 @@ import { SerialExecutor } from './serial-executor.js';
 
 /** The exporter that writes the read model. It takes every record, so it gets whole batches without any wrapping or filtering. */
 interface ProjectingExporter extends Exporter {
-  /** Has the effect of `export` for each record. Both methods ignore a record that has been projected before. */
+  /**
+   * Has the effect of `export` for each record, and for each member of a document of variables. Both methods ignore what has been
+   * projected before.
+   */
   project(records: readonly AnyRecord[], lagRecords: number): void;
 }
 

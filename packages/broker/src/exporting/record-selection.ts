@@ -2,7 +2,7 @@
 import type { ExportedRecord, RecordFilter } from '@grevy/exporter-api';
 import { RECORD_TYPES, VALUE_TYPE_NAMES, type RecordType, type ValueType } from '@grevy/protocol';
 
-export type SelectableRecord = Pick<ExportedRecord, 'position' | 'recordType' | 'valueType'>;
+type SelectableRecord = Pick<ExportedRecord, 'position' | 'recordType' | 'valueType'>;
 
 export class RecordSelection {
   // The record types and value types that the filters accept. They are computed once, because a filter always gives the same

@@ -2,8 +2,10 @@
  * Counts each record once, after all exporters have passed it: as exported if any exporter wants the record, and otherwise as
  * skipped.
  */
-import type { ValueType } from '@grevy/protocol';
-import type { RecordSelection, SelectableRecord } from './record-selection.js';
+import type { ExportedRecord } from '@grevy/exporter-api';
+import type { AnyRecord, ValueType } from '@grevy/protocol';
+import { lastPositionIn } from './feed-batch.js';
+import type { RecordSelection } from './record-selection.js';
 
 interface Counts {
   exported: number;
@@ -38,22 +40,25 @@ export class RecordTally {
    * @param records the records that one exporter has just moved past
    * @param slowestPosition the position of the slowest exporter
    */
-  passed(records: readonly SelectableRecord[], slowestPosition: number): void {
+  passed(records: readonly (AnyRecord | ExportedRecord)[], slowestPosition: number): void {
     if (slowestPosition <= this.#countedPosition) return;
     let last: ValueType | undefined;
     let counts: Counts = { exported: 0, skipped: 0 };
     for (const exported of records) {
       const { position, valueType } = exported;
-      if (position <= this.#countedPosition) continue;
       if (position > slowestPosition) return;
+      // A document of variables counts as its members, of which the slowest exporter may have passed only some.
+      const lastPosition = Math.min(lastPositionIn(exported), slowestPosition);
+      const count = lastPosition - Math.max(position - 1, this.#countedPosition);
+      if (count <= 0) continue;
       // The lookup is usually skipped, because most records have the same value type as the previous record.
       if (valueType !== last) {
         last = valueType;
         counts = this.#countsOf(valueType);
       }
-      if (this.#selection.has(exported)) counts.exported += 1;
-      else counts.skipped += 1;
-      this.#countedPosition = position;
+      if (this.#selection.has(exported)) counts.exported += count;
+      else counts.skipped += count;
+      this.#countedPosition = lastPosition;
     }
   }
 

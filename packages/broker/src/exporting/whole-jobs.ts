@@ -4,8 +4,8 @@
  * Invariant: the log keeps every record to which a record that is not yet exported may refer.
  */
 import type { RecordFilter } from '@grevy/exporter-api';
-import { decodeRecords, isTrimmed } from '@grevy/log';
-import { JobVariableReader, RECENT_VARIABLES_RECORDS, type AnyRecord } from '@grevy/protocol';
+import { isTrimmed } from '@grevy/log';
+import { decodeStoredRecords, JobVariableReader, RECENT_VARIABLES_RECORDS, type AnyRecord } from '@grevy/protocol';
 import { MAX_NOTED_BASES } from '../limits.js';
 import type { FeedBatch } from './feed-batch.js';
 import type { StoredPosition } from './position-store.js';
@@ -134,7 +134,7 @@ export class WholeJobs {
       for (;;) {
         const payload = await source.next(endPosition - 1);
         if (payload === undefined) return;
-        for (const record of decodeRecords(payload)) this.#reader.fromStored(record);
+        for (const record of decodeStoredRecords(payload)) this.#reader.fromStored(record);
       }
     } finally {
       await source.close();

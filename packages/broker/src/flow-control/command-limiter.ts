@@ -5,7 +5,7 @@
  * stops counting once it is processed, even if its client goes on waiting for the instance's result.
  */
 import type { DueCommand, EngineState, RequestId } from '@grevy/engine';
-import { type AnyRecord, invariant } from '@grevy/protocol';
+import { type AnyRecord, invariant, positionCountOf } from '@grevy/protocol';
 import { FLOW_WINDOW_MS, HISTORY_LAG, MAX_START_PAUSE_MS } from '../limits.js';
 import { type Admission, admissionOf } from './command-classes.js';
 import type { ConcurrencyLimit } from './concurrency-limit.js';
@@ -129,12 +129,14 @@ export class CommandLimiter {
   batchWritten(command: AnyRecord, records: readonly AnyRecord[]): void {
     if (this.#limit === undefined) return;
     const share = this.#shares.of(ownerOfBatch(command, records, this.state));
-    share.addWork(records.length);
+    // The history's lag is measured in positions, of which a document of variables takes several.
+    const count = positionCountOf(records);
+    share.addWork(count);
     // Attribute the records of follow-up commands to the cause `loop`. This is a heuristic: a looping process instance writes
     // most of its records through follow-up commands.
     const isOfLoop = command.sourceRecordPosition >= 0;
     const cause = isOfLoop ? 'loop' : admissionOf(command, this.state) === 'new' ? 'start' : 'other';
-    this.#history.written(records.length, share.isHeavy ? cause : 'other');
+    this.#history.written(count, share.isHeavy ? cause : 'other');
   }
 
   eventWritten({ valueType, intent, key, value }: AnyRecord, monotonicMs: number): void {

@@ -1,8 +1,7 @@
 // What goes into the core of a partition, one call after the other: no log, no clock, no promise.
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import {
-  BatchReader,
-  decodeRecord,
+  decodeRecords,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   makeKey,
@@ -53,10 +52,7 @@ function coreWith(settings: CoreSettings = { flowControl: 'none' }): PartitionCo
 }
 
 function recordsOf({ payload }: TurnResult): readonly AnyRecord[] {
-  const reader = new BatchReader(payload);
-  const records: AnyRecord[] = [];
-  while (!reader.atEnd) records.push(decodeRecord(reader));
-  return records;
+  return decodeRecords(payload);
 }
 
 const intentsOf = (turn: TurnResult): readonly string[] =>

@@ -10,8 +10,7 @@ import {
   type EngineSettings,
 } from '@grevy/engine';
 import {
-  BatchReader,
-  decodeRecord,
+  decodeRecords,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   NO_KEY,
@@ -89,12 +88,7 @@ export class ReplicatedPartition implements ClientPartition {
 
   /** Everything on the log. */
   get records(): readonly AnyRecord[] {
-    return this.#log.flatMap(({ payload }) => {
-      const reader = new BatchReader(payload);
-      const records: AnyRecord[] = [];
-      while (!reader.atEnd) records.push(decodeRecord(reader));
-      return records;
-    });
+    return this.#log.flatMap(({ payload }) => decodeRecords(payload));
   }
 
   get batchCount(): number {

@@ -1,6 +1,6 @@
 // Leading cores that run one turn at a time, so that a test can act while the engine is busy. Each turn processes one command.
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
-import { BatchReader, decodeRecord, DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import { decodeRecords, DEFAULT_TENANT_ID, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Replay } from '../../src/core/replay.js';
 import { TURN_MS } from '../../src/limits.js';
@@ -119,8 +119,7 @@ export class SteppedPartitions {
     const turn = core.turn(this.at, () => readings++ * this.batchMs);
     core.committed(core.lastPosition, 0);
     if (core.partitionId === 1) this.log.push(turn);
-    for (const reader = new BatchReader(turn.payload); !reader.atEnd;)
-      this.records.push(decodeRecord(reader));
+    for (const record of decodeRecords(turn.payload)) this.records.push(record);
     if (turn.exceptions.length > 0) throw turn.exceptions[0].error;
     for (const response of turn.responses) this.responses.set(response.requestId, response);
     for (const task of turn.postCommitTasks) {

@@ -184,7 +184,7 @@ import {
   variablesOfTaskUpdating,
 } from './user-task.js';
 import { changeRequested, completionsMigrated, taskCompletedBy } from './user-task-actor.js';
-import { itemUpdated, listUpdated, variableDeleted, variableSet } from './variable.js';
+import { documentCreated, itemUpdated, listUpdated, variableDeleted, variableSet } from './variable.js';
 
 /** The appliers of one intent, where index 0 is version 1. An undefined entry is a version that this engine never wrote. */
 type Versions<V extends ValueType> = readonly (Applier<V> | undefined)[];
@@ -405,6 +405,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     LIST_UPDATED: [listUpdated],
     ITEM_UPDATED: [itemUpdated],
     DELETED: [variableDeleted],
+    DOCUMENT_CREATED: [documentCreated],
   },
   VARIABLE_DOCUMENT: { UPDATING: [variablesOfTaskUpdating], UPDATED: [noChange], UPDATE_DENIED: [noChange] },
   USER_TASK: {

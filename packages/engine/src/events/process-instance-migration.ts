@@ -71,5 +71,5 @@ export const declarationsKept: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, k
 
 export const inputsDropped: Applier<'PROCESS_INSTANCE_MIGRATION'> = (state, key, { droppedInputs }) => {
   for (const variable of state.localVariables(key))
-    if (droppedInputs.includes(variable.name)) state.variables.delete(variable.key);
+    if (droppedInputs.includes(variable.name)) state.variables.delete(variable);
 };

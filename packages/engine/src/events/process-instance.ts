@@ -340,9 +340,9 @@ function awaitNoLonger(state: EngineState, key: Key, processInstanceKey: Key): v
  * the lock of its start message, its runtime instructions and its task completions.
  */
 function remove(state: EngineState, key: Key): void {
-  removeVariables(state, key);
+  state.variables.deleteAllIn(key);
   const { awaitedScopes, value } = state.instanceOf(key);
-  for (const scopeKey of awaitedScopes) removeVariables(state, scopeKey);
+  for (const scopeKey of awaitedScopes) state.variables.deleteAllIn(scopeKey);
   if (holdsBusinessId(value)) state.businessIds.delete(key);
   const { locks } = state.messageStartEventSubscriptions;
   if (locks.size > 0) locks.delete(key);
@@ -362,8 +362,4 @@ function remove(state: EngineState, key: Key): void {
  */
 function holdsBusinessId({ businessId, parentProcessInstanceKey }: Value): boolean {
   return businessId !== '' && parentProcessInstanceKey === NO_KEY;
-}
-
-function removeVariables(state: EngineState, scopeKey: Key): void {
-  for (const variable of state.localVariables(scopeKey)) state.variables.delete(variable.key);
 }

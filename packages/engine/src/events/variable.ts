@@ -2,6 +2,7 @@
 import { type Key, NO_SECRET_PLACES } from '@grevy/protocol';
 import { invariant } from '../failure.js';
 import type { EngineState } from '../state/engine-state.js';
+import { VariableDocument } from '../state/variable-document.js';
 import { listOf, ListVariable } from '../state/variable.js';
 import type { Applier } from './applier.js';
 
@@ -11,20 +12,26 @@ export const variableSet: Applier<'VARIABLE'> = (
   key,
   { scopeKey, name, value, processInstanceKey, secretPlaces },
 ) => {
-  state.variables.put(key, { key, scopeKey, name, value, basePosition: 0, secretPlaces });
+  state.variables.put({ key, scopeKey, name, value, basePosition: 0, secretPlaces });
   if (!state.elementInstances.has(scopeKey)) awaitScope(state, processInstanceKey, scopeKey);
 };
 
-export const variableDeleted: Applier<'VARIABLE'> = (state, key) => {
-  state.variables.delete(key);
+/** Stores the first variables of a process instance, and takes the keys of all its members. */
+export const documentCreated: Applier<'VARIABLE'> = (state, key, { scopeKey, value, itemIndex }) => {
+  state.variables.putDocument(new VariableDocument({ key, scopeKey, value, hiddenIndexes: [] }));
+  state.keys.observe((key + itemIndex) as Key);
+};
+
+export const variableDeleted: Applier<'VARIABLE'> = (state, key, { scopeKey }) => {
+  state.variables.delete({ key, scopeKey });
 };
 
 export const listUpdated: Applier<'VARIABLE'> = (state, key, { scopeKey, name, value, basePosition }) => {
-  state.variables.put(key, { key, scopeKey, name, value, basePosition, secretPlaces: NO_SECRET_PLACES });
+  state.variables.put({ key, scopeKey, name, value, basePosition, secretPlaces: NO_SECRET_PLACES });
 };
 
 export const itemUpdated: Applier<'VARIABLE'> = (state, key, { itemIndex, value }) => {
-  state.variables.update(key, (variable) => {
+  state.variables.singles.update(key, (variable) => {
     const list = listOf(variable);
     invariant(list !== undefined, `Expected variable '${variable.name}' to be a list`);
     return new ListVariable(variable, list.with(itemIndex, value));

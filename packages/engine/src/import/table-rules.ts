@@ -19,6 +19,7 @@ export const IMPORT_RULES = {
   'input-collections': 'INPUT_COLLECTION',
   'process-start-triggers': 'EVENT_TRIGGER',
   variables: 'VARIABLE',
+  'variable-documents': 'VARIABLE',
   jobs: 'JOB',
   'user-task-job-attributes': 'JOB',
   'user-tasks': 'USER_TASK',

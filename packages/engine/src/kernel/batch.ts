@@ -2,11 +2,12 @@
  * The output of one batch: its records in append order, and the follow-up commands that wait inside it.
  *
  * Invariants (spec 10 §1.2):
- *  1. Positions are consecutive; every record carries the same timestamp and the source position of the initial command.
+ *  1. Positions are consecutive, and a document of variables takes one for each member. Every record carries the same timestamp
+ *     and the source position of the initial command.
  *  2. Follow-up commands are processed first in, first out, so the records are breadth-first over commands.
- *  3. The size never exceeds the limit: an append that would exceed it throws and changes nothing.
+ *  3. The size never exceeds the limit: an append that would exceed it throws and adds no record.
  */
-import { estimateRecordSize, measureRecordSize, type AnyRecord, type SizedRecord } from '@grevy/protocol';
+import { estimateRecordSize, expandDocument, isDocumentCreated, lastPositionOf, measureRecordSize, type AnyRecord, type SizedRecord } from '@grevy/protocol';
 import { STEP_COSTS } from '../limits.js';
 import { BatchSizeExceededError } from './errors.js';
 import { SizeBudget } from './size-budget.js';
@@ -85,7 +86,8 @@ export class Batch {
   }
 
   get nextPosition(): number {
-    return this.firstPosition + this.records.length;
+    const last = this.records.at(-1);
+    return last === undefined ? this.firstPosition : lastPositionOf(last) + 1;
   }
 
   /** Whether an entry of this size (plus a reserve the caller wants to keep) can still be appended. */
@@ -115,6 +117,15 @@ export class Batch {
    * @throws BatchSizeExceededError if the record does not fit; nothing is appended then
    */
   append(record: AnyRecord, isQueued = record.processedInBatch): void {
+    // A document counts as the records of its members, so that the limit does not depend on how variables are stored.
+    if (isDocumentCreated(record)) for (const member of expandDocument(record)) this.#charge(member);
+    else this.#charge(record);
+    this.records.push(record);
+    if (record.recordType === 'COMMAND') this.#appendedCommands += 1;
+    if (isQueued) this.#queue.push(record);
+  }
+
+  #charge(record: AnyRecord): void {
     // Reuse the last estimate if possible: many records have the same value object as their predecessor, and no rejection reason.
     const last = this.records.at(-1) ?? NO_RECORD;
     const isLikeLast = record.value === last.value && record.rejectionReason === last.rejectionReason;
@@ -124,9 +135,6 @@ export class Batch {
       throw new BatchSizeExceededError(usedBytes + entryBytes(record), this.maxBytes);
     }
     this.#lastEstimate = estimate;
-    this.records.push(record);
-    if (record.recordType === 'COMMAND') this.#appendedCommands += 1;
-    if (isQueued) this.#queue.push(record);
   }
 
   commandCompleted(): void {
@@ -135,8 +143,10 @@ export class Batch {
 
   /** Ends the batch early: the follow-up commands that still wait inside it will start batches of their own. */
   leaveFollowUps(): void {
+    let index = 0;
     for (const command of this.#queue.splice(this.#queueHead)) {
-      this.records[command.position - this.firstPosition] = { ...command, processedInBatch: false };
+      index = this.records.indexOf(command, index);
+      this.records[index] = { ...command, processedInBatch: false };
     }
   }
 

@@ -74,17 +74,15 @@ import { DueIndex } from './table/due-index.js';
 import { GroupIndex } from './table/group-index.js';
 import { IndexesOfPart } from './table/indexes-of-part.js';
 import { TableSet, type TableSetOptions } from './table/table-set.js';
-import { UniqueIndex } from './table/unique-index.js';
 import { TaggedVersions } from './tagged-versions.js';
 import { taskCompletions } from './task-completions.js';
 import { PausedSchedules } from './paused-schedules.js';
 import { Timers } from './timers.js';
 import { UserTasks } from './user-tasks.js';
-import { valueLengthOf, variable, type Variable } from './variable.js';
+import type { Variable } from './variable.js';
+import { Variables } from './variables.js';
 
 type ProcessInstanceValue = ValueOf<'PROCESS_INSTANCE'>;
-
-const NO_VARIABLES: readonly Variable[] = [];
 
 /** How much of the state stays in memory. */
 export interface StateSettings extends Pick<TableSetOptions, 'budgetBytes' | 'onProgress'> {
@@ -115,7 +113,6 @@ export class EngineState extends EmptyState {
   readonly #processInstancesByDefinition = new GroupIndex<ElementInstance, number>(({ value }) =>
     value.bpmnElementType === 'PROCESS' ? keyOrNone(value.processDefinitionKey) : undefined,
   );
-  readonly #variablesByName = new UniqueIndex<Variable>((variable) => variable);
   readonly activatableJobs: ActivatableJobs = new ActivatableJobs(
     (key) => this.jobs.getOrThrow(key),
     (queueId) => this.jobPolicies.changedQueueIds.add(queueId),
@@ -145,9 +142,7 @@ export class EngineState extends EmptyState {
       [this.#childrenByScope, this.#processInstancesByDefinition],
     ),
   ]);
-  readonly variables = this.tables.table('variables', entityCodec(variable, valueLengthOf), [
-    this.#variablesByName,
-  ]);
+  readonly variables = new Variables(this.tables);
   readonly jobs = this.tables.table('jobs', entityCodec(job), [
     this.activatableJobs.plain,
     this.jobDeadlines,
@@ -303,16 +298,15 @@ export class EngineState extends EmptyState {
   }
 
   localVariable(scopeKey: Key, name: string): Variable | undefined {
-    return this.variables.find(this.#variablesByName.find(scopeKey, name));
+    return this.variables.find(scopeKey, name);
   }
 
   hasLocalVariables(scopeKey: Key): boolean {
-    return this.#variablesByName.hasAny(scopeKey);
+    return this.variables.hasAnyIn(scopeKey);
   }
 
   localVariables(scopeKey: Key): readonly Variable[] {
-    if (!this.hasLocalVariables(scopeKey)) return NO_VARIABLES;
-    return this.#variablesByName.keysOf(scopeKey).map((key) => this.variables.getOrThrow(key));
+    return this.variables.allIn(scopeKey);
   }
 
   // Jobs and incidents

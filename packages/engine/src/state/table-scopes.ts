@@ -106,6 +106,7 @@ export const TABLE_SCOPES = {
   'user-task-job-attributes': 'local',
   'user-tasks': 'local',
   variables: 'local',
+  'variable-documents': 'local',
   'waiting-business-id-claims': 'local',
 } as const satisfies Readonly<Record<string, TableScope>>;
 

@@ -7,6 +7,7 @@ import { endOfString, endOfValue } from '../json-scanner.js';
 import type { JsonDocument, JsonText } from '../json-text.js';
 import type { AnyRecord } from '../record.js';
 import type { JobValue } from '../values/job.js';
+import { lastPositionOf } from '../variable-documents.js';
 import { RecentVariables } from './recent-variables.js';
 import { DEFINITION, mapJobVariables, REFERENCE, scopeKeyOf } from './stored-form.js';
 
@@ -43,7 +44,7 @@ export class JobVariableReader {
     const { position, sourceRecordPosition, valueType } = record;
     // If records were skipped, any remembered value may be outdated.
     if (position !== this.#position + 1) this.#recent = new RecentVariables();
-    this.#position = position;
+    this.#position = lastPositionOf(record);
     this.#recent.observe(record);
     const whole = valueType === 'JOB' || valueType === 'JOB_BATCH' ? this.#withValues(record) : record;
     while ((this.#yields[0]?.position ?? Infinity) <= sourceRecordPosition) this.#yields.shift();

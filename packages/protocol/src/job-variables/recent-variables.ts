@@ -14,6 +14,7 @@ import {
   RECENT_VARIABLES_RECORDS,
 } from '../limits.js';
 import type { AnyRecord, RecordOf } from '../record.js';
+import { documentMembers, memberValue } from '../variable-documents.js';
 
 interface RecentValue {
   readonly scopeKey: Key;
@@ -72,16 +73,24 @@ export class RecentVariables {
   #observeVariable({ recordType, intent, position, value: variable }: RecordOf<'VARIABLE'>): void {
     if (recordType !== 'EVENT') return;
     const { scopeKey, name, value, itemIndex } = variable;
-    if (intent !== 'ITEM_UPDATED') {
-      if (value.length >= MIN_SHARED_JSON_LENGTH) this.set(scopeKey, name, value, position);
+    if (intent === 'DOCUMENT_CREATED') {
+      const members = documentMembers(value);
+      members.names.forEach((member, index) =>
+        this.#setIfLong(scopeKey, member, memberValue(value, members, index), position + index),
+      );
       return;
     }
+    if (intent !== 'ITEM_UPDATED') return this.#setIfLong(scopeKey, name, value, position);
     this.#writtenLength += value.length;
     const recent = this.#scopes.get(scopeKey)?.get(name);
     if (recent?.value === undefined) return;
     const list = recent.value instanceof JsonList ? recent.value : JsonList.of(recent.value);
     if (list === undefined || itemIndex > list.size) this.#forget(recent);
     else recent.value = list.with(itemIndex, value);
+  }
+
+  #setIfLong(scopeKey: Key, name: string, value: JsonText, position: number): void {
+    if (value.length >= MIN_SHARED_JSON_LENGTH) this.set(scopeKey, name, value, position);
   }
 
   #forgetAll(): void {

@@ -3,13 +3,14 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_2_1, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 import { secretPlace } from './secret-place.js';
 
 export const variable = object((field) => ({
   name: field.identifier(),
   /**
    * The value as canonical JSON text. In MIGRATED it is `NO_JSON`, and in ITEM_UPDATED it is only the changed item of the list.
+   * In DOCUMENT_CREATED it is the object of all variables, and the name is empty.
    */
   value: field.jsonText(),
   /** Element instance key of the owning scope. */
@@ -18,7 +19,10 @@ export const variable = object((field) => ({
   processDefinitionKey: field.key(),
   bpmnProcessId: field.identifier(''),
   tenantId: field.identifier(DEFAULT_TENANT_ID),
-  /** In LIST_UPDATED and ITEM_UPDATED, this is the index of the item that was replaced or appended. */
+  /**
+   * In LIST_UPDATED and ITEM_UPDATED, this is the index of the item that was replaced or appended. In DOCUMENT_CREATED, it is the
+   * index of the last member.
+   */
   itemIndex: field.int(0, STORED_ONLY_SINCE_8_9),
   /** In LIST_UPDATED and ITEM_UPDATED, the log position of the variable's last LIST_UPDATED event. */
   basePosition: field.long(0, STORED_ONLY_SINCE_8_9),
@@ -46,4 +50,6 @@ export const variableIntents = {
    * has the value of the same variable in an enclosing scope, or null if there is none.
    */
   DELETED: event(102, STORED_ONLY_SINCE_1_6),
+  /** A start has created several variables. Exporters get one CREATED event for each (ADR 380). */
+  DOCUMENT_CREATED: event(103, STORED_ONLY_SINCE_2_1),
 } as const;

@@ -9,7 +9,7 @@ import type {
   ExporterController,
   ExporterLogger,
 } from '@grevy/exporter-api';
-import type { AnyRecord } from '@grevy/protocol';
+import { type AnyRecord, expandDocuments } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { staggerMs, SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
@@ -66,7 +66,7 @@ export default class ReadModelExporter implements Exporter {
 
   /** Projects several records at once. The broker passes a whole batch of the log whenever it can. */
   project(records: readonly AnyRecord[], lagRecords = 0): void {
-    this.#open?.project(records, lagRecords);
+    this.#open?.project(expandDocuments(records), lagRecords);
   }
 
   close(): void {

@@ -41,7 +41,12 @@ export function runningState(state: EngineState, position: number): RunningState
     permitLedgers: each(state.jobPolicies.ledgers, (limitKey, ledger) => ({ limitKey, ledger })),
     globalListeners: state.globalListeners.all,
     incidents: each(state.incidents, (key, { value, createdMs }) => ({ key, value, createdMs })),
-    variables: each(state.variables, (key) => variableOf(state, key)),
+    variables: {
+      // The variables of a scope that does not exist yet are left out, because no instance could show them.
+      *[Symbol.iterator]() {
+        for (const ofScope of each(state.elementInstances, (key) => variablesOf(state, key))) yield* ofScope;
+      },
+    },
     clusterVariables: state.clusterVariables.all(),
     timers: entitiesOf(state.timers.table),
     signalSubscriptions: entitiesOf(state.signalSubscriptions.table),
@@ -116,30 +121,11 @@ function jobOf(state: EngineState, key: Key): RunningJob {
   };
 }
 
-/**
- * Converts a variable for the read model. Returns undefined if its scope does not exist yet, because no instance could show it.
- */
-function variableOf(
-  state: EngineState,
-  storedKey: Key,
-): { key: Key; value: ValueOf<'VARIABLE'> } | undefined {
-  const { key, name, value, scopeKey } = state.variables.getOrThrow(storedKey);
-  const scope = state.elementInstances.get(scopeKey)?.value;
-  if (scope === undefined) return undefined;
-  const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = scope;
-  return {
-    key,
-    value: {
-      name,
-      value,
-      scopeKey,
-      processInstanceKey,
-      processDefinitionKey,
-      bpmnProcessId,
-      tenantId,
-      itemIndex: 0,
-      basePosition: 0,
-      secretPlaces: [],
-    },
-  };
+/** Converts the variables of a scope for the read model. */
+function variablesOf(state: EngineState, scopeKey: Key): { key: Key; value: ValueOf<'VARIABLE'> }[] {
+  const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = state.instanceOf(scopeKey).value;
+  const owner = { scopeKey, processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId };
+  return state
+    .localVariables(scopeKey)
+    .map(({ key, name, value }) => ({ key, value: VALUE_TYPES.VARIABLE.value.create({ ...owner, name, value }) }));
 }

@@ -1,7 +1,6 @@
 /** The in-memory log of a partition. Records are decoded on demand, because most tests read few of them. */
 import {
-  BatchReader,
-  decodeRecord,
+  decodeRecords,
   isListUpdate,
   JobVariableReader,
   UpdatedLists,
@@ -23,8 +22,7 @@ export class RecordLog {
   /** All commands, events and rejections, in log order. Later records are appended to this same list. */
   get records(): readonly AnyRecord[] {
     for (const payload of this.payloads.slice(this.#decodedPayloads)) {
-      const reader = new BatchReader(payload);
-      while (!reader.atEnd) this.#records.push(this.#withWholeValue(decodeRecord(reader)));
+      for (const record of decodeRecords(payload)) this.#records.push(this.#withWholeValue(record));
     }
     this.#decodedPayloads = this.payloads.length;
     return this.#records;

@@ -5,6 +5,7 @@
  */
 import {
   documentEntries,
+  documentMembers,
   type JsonDocument,
   type JsonList,
   type JsonText,
@@ -15,7 +16,7 @@ import {
   type ValueOf,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
-import { MIN_ITEMWISE_LIST_LENGTH } from '../../limits.js';
+import { MAX_VARIABLE_DOCUMENT_LENGTH, MIN_ITEMWISE_LIST_LENGTH } from '../../limits.js';
 import type { Variable } from '../../state/variable.js';
 import { evaluateConditionsAfter, type VariableChange } from '../events/conditions.js';
 
@@ -155,6 +156,19 @@ function variableValue(
     basePosition: 0,
     secretPlaces,
   };
+}
+
+/** Creates the variables of a process instance that has not been activated yet, if possible as one document (ADR 380). */
+export function createFirstVariables(processing: Processing, owner: VariableOwner, document: JsonDocument): void {
+  const scopeKey = owner.processInstanceKey;
+  const mayBeDocument = document.length <= MAX_VARIABLE_DOCUMENT_LENGTH && processing.state.featureLevel.has('GREVY_2_1');
+  const names = mayBeDocument ? documentMembers(document).names : [];
+  // A name that occurs twice creates a variable and then updates it, which a document cannot express.
+  if (names.length < 2 || new Set(names).size < names.length) return mergeLocal(processing, scopeKey, owner, document);
+  processing.newEvent('VARIABLE', 'DOCUMENT_CREATED', {
+    ...variableValue(scopeKey, owner, '', document),
+    itemIndex: names.length - 1,
+  });
 }
 
 /** Writes the variables that a client sets. */

@@ -16,7 +16,7 @@ import { verifyHolder } from '../../behaviours/instances/business-id-claims.js';
 import { holderOfBusinessId } from '../../behaviours/instances/business-ids.js';
 import { earlierStart, takeIdempotencyKey } from '../../behaviours/instances/idempotency-keys.js';
 import { ScopeSubscriptionError } from '../../behaviours/tokens/element-activation.js';
-import { mergeLocal } from '../../behaviours/variables/variables.js';
+import { createFirstVariables } from '../../behaviours/variables/variables.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { valueForProcess } from '../../elements/transitions.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -138,7 +138,7 @@ function create(processing: Processing, definition: ProcessDefinition, value: Cr
     valueForProcess(definition.value, processInstanceKey),
     { tags, businessId, startedBy: isRestart(restart) ? restart.startedBy : senderOf(processing).username },
   );
-  mergeLocal(processing, processInstanceKey, processValue, value.variables);
+  createFirstVariables(processing, processValue, value.variables);
   const root = {
     processing,
     process,

@@ -74,6 +74,7 @@ export const RESTART_RULES = {
   },
 
   variables: 'restored',
+  'variable-documents': 'restored',
   'business-ids': 'restored',
   'message-start-locks': 'restored',
   'process-message-subscriptions': 'restored',

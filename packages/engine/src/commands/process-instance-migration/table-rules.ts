@@ -25,6 +25,7 @@ export const MIGRATION_RULES = {
   jobs: 'job',
   incidents: 'incidents',
   variables: 'variables',
+  'variable-documents': 'variables',
   'input-collections': 'inputCollection',
   'process-message-subscriptions': 'subscriptions',
   'message-subscriptions': 'subscriptions',

@@ -65,7 +65,7 @@ const RULES: Rules = {
   VARIABLE(hierarchy, entry) {
     const { key, value } = entry;
     const { processInstanceKey, tenantId } = value;
-    const isInState = hierarchy.state.variables.has(key);
+    const isInState = hierarchy.state.variables.singles.has(key);
     const node = ownerOfEntity(hierarchy, 'The variable', entry, isInState, value.scopeKey, {
       processInstanceKey,
       tenantId,

@@ -1,7 +1,7 @@
 /** Collects all records that the partitions commit. They are read as they are written, because the logs get compacted. */
 import type { ReplayedBatch } from '@grevy/broker';
-import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
-import { JobVariableReader, type AnyRecord } from '@grevy/protocol';
+import { LOG_START, type PartitionLog } from '@grevy/log';
+import { decodeStoredRecords, expandDocuments, JobVariableReader, type AnyRecord } from '@grevy/protocol';
 
 export class CommittedLogs {
   /** The records of all partitions, in log order within each partition. */
@@ -9,6 +9,7 @@ export class CommittedLogs {
   readonly #batches = new Map<number, ReplayedBatch[]>();
   readonly #positions = new Map<number, number>();
 
+  /** @param onRecord gets each record as the read model does, so a document of variables is one record */
   constructor(private readonly onRecord: (record: AnyRecord) => void) {}
 
   batchesOf(partitionId: number): readonly ReplayedBatch[] {
@@ -29,9 +30,9 @@ export class CommittedLogs {
       if (batch.payload.length === 0) continue;
       batches.push(batch);
       this.#positions.set(log.partitionId, batch.lastPosition);
-      for (const stored of decodeRecords(batch.payload)) {
+      for (const stored of decodeStoredRecords(batch.payload)) {
         const record = jobVariables.fromStored(stored);
-        this.records.push(record);
+        this.records.push(...expandDocuments([record]));
         this.onRecord(record);
       }
     }

@@ -24,7 +24,7 @@ export const INSTANCE_TABLES: Readonly<Record<string, (state: EngineState) => Ro
   suspensions: (state) => state.suspensions.table,
   repairs: (state) => state.suspensions.repairs,
   'deferred-commands': (state) => state.suspensions.deferredCommands,
-  variables: (state) => state.variables,
+  variables: ({ variables }) => variables.singles,
   jobs: (state) => state.jobs,
   'user-task-job-attributes': (state) => state.userTasks.jobAttributes,
   'user-tasks': (state) => state.userTasks.native,
@@ -69,6 +69,11 @@ const INERT_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'message-subscriptions': ['value.messageKey', 'value.variables', 'value.offeredTo'],
   'process-message-subscriptions': ['value.messageKey', 'value.variables'],
 };
+
+/** Makes each member of a document a variable of its own, as an import does. */
+export function splitDocuments({ variables }: EngineState): void {
+  for (const [, variable] of [...variables.entries()]) variables.put(variable);
+}
 
 export function clearUnmovedTables(state: EngineState): void {
   state.tables.clearAllExcept(

@@ -23,7 +23,7 @@ import { ReplayedStates } from '../product/replayed-states.js';
 import { startProduct } from '../product/start-product.js';
 import type { Reader } from '../scenario.js';
 import { readBundle } from './bundles.js';
-import { clearUnmovedTables, compareStates, removeRowsOf } from './compared-tables.js';
+import { clearUnmovedTables, compareStates, removeRowsOf, splitDocuments } from './compared-tables.js';
 import { Continuation } from './continuation.js';
 import { type DamagedReading, readDamaged } from './damaged-readings.js';
 import { forgetLosses } from './losses.js';
@@ -202,6 +202,7 @@ function copyOfState(product: Product, partitionId: number, leftOut: ReadonlySet
     product.environmentOf(partitionId),
   );
   clearUnmovedTables(state);
+  splitDocuments(state);
   removeRowsOf(state, leftOut);
   return state;
 }

@@ -183,7 +183,7 @@ export class InstanceReplay implements InputContext {
   /** Restores a variable's whole value, because the record of a long list contains only the changed item (ADR 244). */
   #withWholeValue(event: RecordOf<'VARIABLE'>): AnyRecord {
     const whole =
-      event.intent === 'ITEM_UPDATED' ? this.engine.state.variables.get(event.key)?.value : undefined;
+      event.intent === 'ITEM_UPDATED' ? this.engine.state.variables.singles.get(event.key)?.value : undefined;
     return whole === undefined ? event : { ...event, value: { ...event.value, value: whole } };
   }
 

@@ -4,6 +4,7 @@
  */
 import { DEFAULT_LIMITS, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 import {
+  expandDocuments,
   counterOfKey,
   LATEST_FEATURE_LEVEL,
   NO_KEY,
@@ -149,7 +150,8 @@ export class ShadowEngine implements ReplayEngine {
         : undefined;
     this.#probe = computesValues(element) ? this.#options.probe : undefined;
     const now = this.#now + (this.#probe?.clockShiftMs ?? 0);
-    const { records, exceptions } = this.#engine.process(command, this.#position, now);
+    const { records: stored, exceptions } = this.#engine.process(command, this.#position, now);
+    const records = expandDocuments(stored);
     this.#position += records.length;
     if (exceptions.length > 0)
       throw new FailedCommand(records.at(-1)?.rejectionReason || String(exceptions[0]));
