@@ -85,12 +85,12 @@ describe.each(['native=true', ''])('the completion of a task (%s)', (kind) => {
     expect(history).not.toContain(digestOf(ROWS));
   });
 
-  it('is compared by the gateway alone during a rolling upgrade', async () => {
+  it('gives the engine its condition at every feature level', async () => {
     const { server, complete } = await openTask();
     const { bus } = server.gateway.services;
     vi.spyOn(bus, 'topology').mockReturnValue({ ...bus.topology(), lowerFeatureLevel: 12 });
     const sent = vi.spyOn(completeUserTask, 'execute');
-    expect([(await complete({ rows: '' })).status, (await complete()).status]).toEqual([409, 204]);
-    expect(sent.mock.lastCall[0].digests).toBeUndefined();
+    await complete();
+    expect(sent.mock.lastCall[0].digests).toContain(digestOf(ROWS));
   });
 });

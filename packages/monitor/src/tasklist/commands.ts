@@ -1,10 +1,9 @@
 /** The task list's actions on user tasks, implemented as calls of the public REST API. */
 import type { UserTask } from '@grevy/api';
-import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { FormSubmission } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
 import { hasHiddenPart } from '../server/masks.js';
-import { post, Rejection, send } from '../server/request.js';
+import { post, send } from '../server/request.js';
 import { texts } from '../texts/texts.js';
 import { formatProblem } from './problems.js';
 
@@ -67,13 +66,7 @@ export function update(task: UserTask, changeset: Changeset): Promise<unknown> {
 }
 
 export function complete(task: Pick<UserTask, 'userTaskKey'>, submission: FormSubmission): Promise<void> {
-  const { expectedVariables, ...unconditional } = submission;
-  return post(`${pathOf(task)}/completion`, submission).catch((error: unknown) => {
-    // During a rolling upgrade, the request may reach a gateway of 1.7, which does not know the condition.
-    const reason = error instanceof Rejection ? errorReasonOf(error.message) : undefined;
-    if (expectedVariables === undefined || reason?.kind !== 'UNKNOWN_PROPERTY') throw error;
-    return complete(task, unconditional);
-  });
+  return post(`${pathOf(task)}/completion`, submission);
 }
 
 export function newNoteName(): string {

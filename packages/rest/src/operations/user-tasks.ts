@@ -23,7 +23,7 @@ import {
   updateUserTask,
 } from '@grevy/gateway/commands/user-tasks';
 import { type Filter, formValueMask } from '@grevy/read-model';
-import { FEATURE_LEVELS, permittedIds, withAllPermissions } from '@grevy/protocol';
+import { permittedIds, withAllPermissions } from '@grevy/protocol';
 import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
@@ -202,7 +202,7 @@ async function taskWithReadableVariables(userTaskKey: string, call: Call) {
 /**
  * Compares a task's variables with the digests of what the caller has read, and returns the digests of the unmasked values, which
  * the engine compares. A caller's digest is never compared with an unmasked value, because that would confirm a guess.
- * @returns undefined if the task has ended, which the engine reports, or if a broker cannot read the condition yet
+ * @returns undefined if the task has ended, which the engine reports
  */
 async function digestsForEngine(userTaskKey: string, expected: ReadonlyMap<string, string>, call: Call) {
   const task = await taskWithReadableVariables(userTaskKey, call);
@@ -223,7 +223,5 @@ async function digestsForEngine(userTaskKey: string, expected: ReadonlyMap<strin
   const outdated = names.filter((name) => expected.get(name) !== (shown.get(name) ?? ''));
   const subject = `user task with key '${userTaskKey}'`;
   if (outdated.length > 0) throw conflict(errorMessageOf('CHANGED_SINCE_READ', subject, outdated.join(', ')));
-  const level = call.services.gateway.bus.topology()?.lowerFeatureLevel ?? Infinity;
-  if (level < FEATURE_LEVELS.GREVY_2_0) return undefined;
   return JSON.stringify(Object.fromEntries(names.map((name) => [name, real.get(name) ?? ''])));
 }
