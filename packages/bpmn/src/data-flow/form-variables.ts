@@ -106,6 +106,17 @@ export class FormVariables {
     return fieldsOf(rows.get(undefined) ?? [], extent);
   }
 
+  /** Returns the dotted paths of the fields and lists that edit this variable or a part of it. */
+  editedPathsIn(name: string): readonly string[] {
+    this.budget.spend(this.fields.length / 8);
+    return [...this.#positions].flatMap(([field, position]) => {
+      const { list, path } = position;
+      return hasValue(field) && !onlyShows(field, position) && !list && path[0] === name
+        ? path.join('.')
+        : [];
+    });
+  }
+
   /** Returns whether the form writes this variable only through text fields, none of which is required or has a default value. */
   isOptionalText(name: string): boolean {
     this.budget.spend(this.fields.length / 8);

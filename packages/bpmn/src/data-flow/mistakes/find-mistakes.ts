@@ -18,6 +18,7 @@ import { misspeltVariables } from './misspelt-variables.js';
 import type { Mistake } from './mistake.js';
 import { overlappingConditions } from './overlapping-conditions.js';
 import { overwrittenInputs } from './overwritten-inputs.js';
+import { sharedAnswers } from './shared-answers.js';
 import { sharedVariables } from './shared-variables.js';
 import { skippedErrorEvents } from './skipped-error-events.js';
 import { staleCopies } from './stale-copies.js';
@@ -92,6 +93,7 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     invisibleLocals,
     staleCopies,
     sharedVariables,
+    sharedAnswers,
     copiedCollections,
     overwrittenInputs,
     inputOrderMistakes,

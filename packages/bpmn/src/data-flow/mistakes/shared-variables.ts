@@ -75,6 +75,19 @@ function* readsOf(flow: DataFlow): Generator<VariableRead> {
 function mistakeOf(item: ElementData, { name, by, text }: VariableRead, race: Race, flow: DataFlow): Mistake {
   const writer = `'${race.writer.element.id}'`;
   const reader = text?.name === 'outputElement' ? 'The output element' : `'${by.element.id}'`;
+  return {
+    kind: 'shared-variable',
+    place: { file: item.file, xml: item.xml },
+    message:
+      `${race.isDeclared ? `${writer} writes '${name}'` : `If ${writer} returns '${name}', it writes that variable`} outside of the item, so all parallel items share it. ` +
+      `${reader} reads it later, and can get the value of another item. ` +
+      `Give each item its own with this input mapping on '${item.element.id}': ${ownCopyMapping(item, name, flow)}`,
+    isCertain: race.isCertain,
+  };
+}
+
+/** Returns the XML of the input mapping that gives each item of a loop its own variable, with the value from before the loop. */
+export function ownCopyMapping(item: ElementData, name: string, flow: DataFlow): string {
   const origins = flow.reaching.originsOf(name, {
     ...flow.positionOf(item, 'entry'),
     scope: flow.scopesOf(item).outer,
@@ -82,15 +95,7 @@ function mistakeOf(item: ElementData, { name, by, text }: VariableRead, race: Ra
   const hasFirstValue = [...origins.keys()].some(
     (origin) => typeof origin !== 'string' && !withFlowScopes(origin.by.element).includes(item.element),
   );
-  return {
-    kind: 'shared-variable',
-    place: { file: item.file, xml: item.xml },
-    message:
-      `${race.isDeclared ? `${writer} writes '${name}'` : `If ${writer} returns '${name}', it writes that variable`} outside of the item, so all parallel items share it. ` +
-      `${reader} reads it later, and can get the value of another item. ` +
-      `Give each item its own with this input mapping on '${item.element.id}': <zeebe:input source="=${hasFirstValue ? name : 'null'}" target="${name}" />`,
-    isCertain: race.isCertain,
-  };
+  return `<zeebe:input source="=${hasFirstValue ? name : 'null'}" target="${name}" />`;
 }
 
 /**
