@@ -9,6 +9,8 @@ export interface PreviewState {
   readonly saved: { readonly path: string; readonly stamp: string } | undefined;
   /** The reasons why some of the given paths have no files. */
   readonly problems: readonly string[];
+  /** The findings in the contract, which concerns all files. */
+  readonly findings: readonly PreviewFinding[];
 }
 
 export interface PreviewFile {
@@ -25,7 +27,7 @@ export interface PreviewFile {
 export interface PreviewFinding {
   readonly severity: 'error' | 'warning';
   readonly message: string;
-  /** The model file or its sample file. */
+  /** The model file, its sample file or the contract. */
   readonly file: string;
   readonly line?: number | undefined;
   readonly column?: number | undefined;

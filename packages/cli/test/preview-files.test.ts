@@ -85,6 +85,17 @@ it('evaluates each decision of a file, with its own inputs and matched rules', a
   ]);
 });
 
+it('reports a syntax error of the contract, until it is corrected', async () => {
+  const { files, save } = preview();
+  await save('a.bpmn', PROCESS);
+  await save('contract.yaml', 'processes:\n  order: [');
+  expect(files.state.findings).toMatchObject([
+    { severity: 'error', file: expect.stringContaining('contract.yaml'), line: 2 },
+  ]);
+  await save('contract.yaml', 'processes:\n  order: {}');
+  expect(files.state.findings).toEqual([]);
+});
+
 it('skips hidden files, such as the copies of an editor', async () => {
   const { files, save, folder } = preview();
   writeFileSync(join(folder, '.a.form'), FORM);

@@ -8,7 +8,7 @@ import { FilePoller, type FileStamp } from '../terminal/file-poller.js';
 import { evaluateDecisions } from './decision-evaluations.js';
 import { contentOf } from './preview-content.js';
 import { findPreviewFiles, kindOf, samplePathOf, type FoundFiles } from './preview-paths.js';
-import { readSavedModel, readSample, type ShownModel } from './saved-model.js';
+import { readSavedModel, readSample, shownFindings, type ShownModel } from './saved-model.js';
 
 export class PreviewFiles {
   #state: PreviewState | undefined;
@@ -96,7 +96,8 @@ export class PreviewFiles {
       });
     }
     for (const [path, model] of shown) this.#shown.set(path, model);
-    this.#state = { files, saved: this.#savedOf(files, stamps), problems: this.#found.problems };
+    const findings = shownFindings(checked.report.findings.filter(({ file }) => !models.includes(file)));
+    this.#state = { files, saved: this.#savedOf(files, stamps), problems: this.#found.problems, findings };
     this.#stamps = stamps;
   }
 

@@ -42,20 +42,7 @@ export function readSavedModel(
   bytes: Uint8Array | undefined,
   reported: readonly ReportedFinding[],
 ): SavedModel {
-  const findings = reported.flatMap(({ severity, suspected, file, message, line, elementId, label }) =>
-    severity === 'note' && !suspected
-      ? []
-      : [
-          {
-            severity: severity === 'note' ? 'warning' : severity,
-            file,
-            message: message.charAt(0).toUpperCase() + message.slice(1),
-            line,
-            elementId,
-            label,
-          },
-        ],
-  );
+  const findings = shownFindings(reported);
   if (bytes === undefined) return { model: undefined, findings };
   if (kind === 'form') return readForm(path, bytes, findings);
   const text = xmlText(bytes).replace(/^\uFEFF/, '');
@@ -71,6 +58,24 @@ export function readSavedModel(
     model: { kind, text, root, model: read.ok ? read.model : undefined },
     findings: placed.map((finding) => ({ ...finding, cell: cellAt(root, finding.line) })),
   };
+}
+
+/** Converts the findings of the model check. Of its notes, the preview shows only the suspected mistakes. */
+export function shownFindings(reported: readonly ReportedFinding[]): readonly PreviewFinding[] {
+  return reported.flatMap(({ severity, suspected, file, message, line, elementId, label }) =>
+    severity === 'note' && !suspected
+      ? []
+      : [
+          {
+            severity: severity === 'note' ? 'warning' : severity,
+            file,
+            message: message.charAt(0).toUpperCase() + message.slice(1),
+            line,
+            elementId,
+            label,
+          },
+        ],
+  );
 }
 
 /** Returns the text of a sample file, or a finding if that text is not a JSON object. */

@@ -5,7 +5,7 @@ import { Icon } from '../parts/icon.js';
 import { Logo } from '../parts/top-bar-parts.js';
 import { switchTheme } from '../theme.js';
 import { DecisionPreview } from './decision-preview.js';
-import { FindingCount } from './findings.js';
+import { FindingCount, Findings } from './findings.js';
 import { FormFilePreview } from './form-preview.js';
 import { toFile } from './address.js';
 import { usePreviewState } from './preview-server.js';
@@ -46,6 +46,7 @@ export function App() {
               {problem}
             </p>
           ))}
+          <Findings findings={state?.findings ?? []} />
           {file !== undefined && <h1>{file.path}</h1>}
           {file !== undefined && <FileView key={file.path} file={file} files={files} />}
         </main>

@@ -19,10 +19,15 @@ export function FindingCount({ findings }: { readonly findings: readonly Preview
   );
 }
 
-export function Findings({ findings, path }: { findings: readonly PreviewFinding[]; path: string }) {
+/** @param path the file that the page shows. The findings in other files name their file. */
+export function Findings({ findings, path }: { findings: readonly PreviewFinding[]; path?: string }) {
   if (findings.length === 0) return null;
   return (
-    <ul class="findings" aria-label="Errors and warnings" tabIndex={0}>
+    <ul
+      class="findings"
+      aria-label={path === undefined ? 'Errors and warnings of the contract' : 'Errors and warnings'}
+      tabIndex={0}
+    >
       {findings.map((finding, index) => (
         <li key={index} class={finding.severity}>
           <State name={SIGNS[finding.severity]} label={finding.severity} />
@@ -38,7 +43,10 @@ export function Findings({ findings, path }: { findings: readonly PreviewFinding
   );
 }
 
-function placeOf({ file, line, column, label, elementId, cell }: PreviewFinding, path: string): string {
+function placeOf(
+  { file, line, column, label, elementId, cell }: PreviewFinding,
+  path: string | undefined,
+): string {
   const parts = [
     file === path ? undefined : file,
     line === undefined ? undefined : `Line ${line}${column === undefined ? '' : `, column ${column}`}`,
