@@ -24,6 +24,7 @@ import { useWaitStates } from '../src/instances/wait-states.js';
 import { saveFile } from '../src/parts/save-file.js';
 import { countsOf } from '../src/process/counts.js';
 import { ofOneTenant } from '../src/process/versions.js';
+import { parsedFilter } from '../src/instances/filter.js';
 import { suggestionsFor, targetOf } from '../src/search/suggestions.js';
 import { download, get, post, Unreachable } from '../src/server/request.js';
 import { ofInstance, useNewDefinitions } from '../src/server/use-query.js';
@@ -314,6 +315,16 @@ describe('the search line', () => {
     const groups = await suggestionsFor(typed, { processes: many, groups: many });
     expect(groups.map(({ title, items }) => `${title} ${items.length}`).join()).toMatch(expected);
   });
+
+  it.each(['INV:2027-17', 'see INV:2027-17', '10..20', '1,000'])(
+    'offers a search for %s that is accepted',
+    async (typed) => {
+      const [{ items }] = await suggestionsFor(typed, { processes: [], groups: [] });
+      expect(items[0].take.to).toBe(targetOf(typed));
+      const line = new URL(targetOf(typed), location.href).searchParams.get('q');
+      expect(parsedFilter(line).filter).toEqual({ values: [{ value: { $in: [typed] } }] });
+    },
+  );
 
   it('opens the page of a process only if the line names exactly one', () => {
     expect(['process:order a', 'process:o*', ''].map((line) => targetOf(line).slice(ROOT.length))).toEqual([

@@ -1,5 +1,5 @@
 // Figures over time, paths, slow instances and heat maps, against histories whose times are known.
-import { FULL_ACCESS } from '@grevy/protocol';
+import { FULL_ACCESS, keyFromText, keyToText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { MAX_SAMPLED_INSTANCES, MAX_SAMPLED_ROWS } from '../src/limits.js';
 import { countIn, percentileOf } from '../src/queries/performance/histogram.js';
@@ -95,6 +95,36 @@ it(
     expect(runQuery(scenario.database, 'process-trend', unknown, stranger)).toMatchObject({ versions: [] });
   },
 );
+
+it('keeps the steps that a migrated instance has run in its earlier version', () => {
+  const scenario = new Scenario();
+  const { engine } = scenario;
+  const modelWith = (step: string) => `process order
+    start: startEvent
+    ${step}: task
+    ship: serviceTask type=ship
+    f1: start -> ${step}
+    f2: ${step} -> ship`;
+  scenario.deploy(modelWith('pay'));
+  const key = keyFromText(scenario.create('order'));
+  scenario.deploy(modelWith('bill'));
+  scenario.create('order');
+  const { processDefinitionKey } = engine.state.latestProcess('order', '<default>').value;
+  const plan = { targetProcessDefinitionKey: processDefinitionKey, mapsEqualIds: true };
+  engine.send('PROCESS_INSTANCE_MIGRATION', 'MIGRATE', key, { processInstanceKey: key, ...plan });
+  for (const job of engine.records.filter(
+    ({ valueType, intent }) => valueType === 'JOB' && intent === 'CREATED',
+  ))
+    engine.send('JOB', 'COMPLETE', job.key, {});
+  scenario.catchUp();
+  const fromHour = Math.floor(engine.now / HOUR_MS);
+  const query = { processDefinitionKey: keyToText(processDefinitionKey), fromHour, toHour: fromHour + 2 };
+  const { paths } = scenario.ask('process-paths', query);
+  expect(paths.map(({ elements }) => elements.map(({ elementId }) => elementId).join()).sort()).toEqual([
+    'start,bill,ship',
+    'start,pay,ship',
+  ]);
+});
 
 it('finds the paths, the slowest instances, and where they lost time', { tags: 'long' }, () => {
   const { scenario, query, paying, waiting } = orders();

@@ -31,6 +31,8 @@ export type ProcessPerformance = Result<typeof processPerformance>;
 
 const commonPath = object({
   sequenceFlowIds: listOf(text),
+  /** The elements in the order in which they were first reached, including those that a migration has left behind. */
+  elements: listOf(object({ elementId: text, name: nullable(text), type: nullable(text) })),
   instances: int64,
   p50Ms: nullable(int64),
   /** An instance that took the path, and its definition. */

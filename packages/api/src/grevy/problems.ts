@@ -48,6 +48,9 @@ const details = object({
   processDefinitionKeys: optional(listOf(key)),
   /** The number of process instances that have this problem's incidents. */
   instances: optional(int64),
+  /** How many of the incidents are in suspended instances, where they cannot be resolved, and in how many instances. */
+  suspendedIncidents: optional(int64),
+  suspendedInstances: optional(int64),
   /** When the newest incident was created. */
   lastDate: optional(date),
   /** The number of failing jobs that wait for the end of a backoff. */

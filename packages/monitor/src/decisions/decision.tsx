@@ -39,6 +39,7 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
   const { evaluation, xml, results, processName } = facts;
   const table = decisionTableOf(xml, evaluation.decisionDefinitionId);
   const numbers = evaluation.matchedRules.map(({ ruleIndex }) => ruleIndex);
+  const isUnmatched = table !== undefined && numbers.length === 0;
   const { processInstanceKey } = evaluation;
   return (
     <main class="decision">
@@ -66,11 +67,12 @@ export function DecisionPage({ evaluationKey }: { evaluationKey: string }) {
           <span class="red">
             <State name="incident" size={12} label="failed" /> {evaluation.evaluationFailure}
           </span>
-        ) : table !== undefined && numbers.length === 0 ? (
+        ) : isUnmatched && evaluation.result === 'null' ? (
           <span class="red">No rule matched</span>
         ) : (
           <>
             <span class="soft">Result</span> <Outputs table={table} result={evaluation.result} />
+            {isUnmatched && <span class="soft">by default, because no rule matched</span>}
             {numbers.length > 0 && (
               <span class="soft">
                 because {numbers.length === 1 ? 'rule' : 'rules'} {numbers.join(', ')} matched

@@ -23,7 +23,7 @@ export function BatchRetry({ problem, causeId, definitionKeys }: BatchRetryProps
   } = problem;
   return (
     <RetryInstances
-      count={problem.instances ?? problem.count}
+      count={(problem.instances ?? problem.count) - (problem.suspendedInstances ?? 0)}
       filter={{ processDefinitionKey: { $in: definitionKeys }, incidentCauseId: causeId }}
       where={`${processDefinitionName ?? processDefinitionId} › ${problem.elementName ?? elementId}`}
       message={incidentInPlainWords(errorType, errorMessage)}
@@ -67,7 +67,7 @@ export function RetryInstances({ count, where, message, ...batch }: RetryInstanc
               </li>
             )}
             <li>Each failed job is retried once.</li>
-            <li>Incidents that occur from now on are not included.</li>
+            <li>Suspended instances are not included, nor are incidents that occur from now on.</li>
           </ul>
         </>
       )}

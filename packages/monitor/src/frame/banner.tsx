@@ -4,6 +4,7 @@
  */
 import { State, type StateName } from '../parts/icon.js';
 import { openDialog } from '../parts/stage.js';
+import { formatDownPartitions } from '../format/outages.js';
 import { durationText, timeText } from '../format/times.js';
 import { texts } from '../texts/texts.js';
 import { type Health, HealthDialog } from './health.js';
@@ -35,6 +36,7 @@ function notificationOf({
   isProviderDown,
   behindMs,
   word,
+  downPartitionIds,
   hold,
   response,
 }: Health): readonly [StateName, string, string] | undefined {
@@ -56,7 +58,7 @@ function notificationOf({
       `Showing data as of ${shown}. Instances are not affected, and the page catches up automatically.`,
     ];
   }
-  if (state === 'bad') return ['incident', `${word}.`, 'Its instances are blocked. Nothing is lost.'];
+  if (state === 'bad') return ['incident', ...formatDownPartitions(downPartitionIds)];
   if (hold !== undefined) {
     const title = `The server is on hold for an ${hold.toLowerCase()}.`;
     return ['idle', title, 'No timer fires, no job is handed out, and instances cannot be changed.'];

@@ -14,6 +14,7 @@ import { NEEDS } from '../sign-in/needs.js';
 import { noteSignedIn } from '../sign-in/personal-storage.js';
 import { texts } from '../texts/texts.js';
 import { gigabytes, numberText } from '../format/numbers.js';
+import { formatDown, formatDownPartitions } from '../format/outages.js';
 import { durationText, timeZoneText } from '../format/times.js';
 import { MissingHistoryDetails } from './missing-history.js';
 
@@ -112,8 +113,8 @@ function healthOf(
     lostSince === undefined && response?.isReadOnly !== true && response?.user?.role !== 'viewer';
   if (outage !== undefined) return { ...shared, state: 'lost', word: 'Unavailable', canWrite: false };
   if (lostSince !== undefined) return { ...shared, state: 'lost', word: 'Reconnecting', canWrite };
-  const [down] = downPartitionIds;
-  if (down !== undefined) return { ...shared, state: 'bad', word: `Partition ${down} is down`, canWrite };
+  if (downPartitionIds.length > 0)
+    return { ...shared, state: 'bad', word: formatDown('Partition', downPartitionIds), canWrite };
   if (hold !== undefined) return { ...shared, state: 'held', word: 'On hold', canWrite };
   if (behindMs >= BEHIND_FROM_MS) {
     return { ...shared, state: 'warn', word: `${durationText(behindMs)} behind`, canWrite };
@@ -121,9 +122,9 @@ function healthOf(
   if (response?.missingHistory !== undefined) {
     return { ...shared, state: 'incomplete', word: 'History is incomplete', canWrite };
   }
-  const [downBrokerId] = response?.downBrokerIds ?? [];
-  if (downBrokerId !== undefined)
-    return { ...shared, state: 'degraded', word: `Broker ${downBrokerId} is down`, canWrite };
+  const downBrokerIds = response?.downBrokerIds ?? [];
+  if (downBrokerIds.length > 0)
+    return { ...shared, state: 'degraded', word: formatDown('Broker', downBrokerIds), canWrite };
   return { ...shared, state: 'ok', word: 'Healthy', canWrite };
 }
 
@@ -142,14 +143,14 @@ export function HealthSign({ state, label }: { state: HealthState; label?: strin
 }
 
 export function HealthDialog({ health }: { health: Health }) {
-  const { response, state, behindMs } = health;
+  const { response, state, behindMs, downPartitionIds } = health;
   const mayReadCluster = useDeniedText(NEEDS.readCluster()) === undefined;
   const partitions = response?.partitions ?? [];
   const inFlight = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.inFlight ?? 0), 0);
   const limit = partitions.reduce((sum, { backPressure }) => sum + (backPressure?.limit ?? 0), 0);
   const line =
     state === 'bad'
-      ? `${health.word}. Its instances are blocked; nothing is lost.`
+      ? formatDownPartitions(downPartitionIds).join(' ')
       : `${partitions.length === 1 ? 'The partition is healthy' : `All ${partitions.length} partitions are healthy`}. This page is ${behindMs === 0 ? 'up to date' : `${durationText(behindMs)} behind`}.`;
   return (
     <Dialog

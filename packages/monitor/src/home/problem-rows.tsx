@@ -98,7 +98,7 @@ function Row({
   when = <p>Since {clockText(problem.sinceDate)}</p>,
   children,
 }: RowProps) {
-  const { processDefinitionId, tenantId, elementId, jobType, count } = problem;
+  const { processDefinitionId, tenantId, elementId, jobType, count, suspendedIncidents = 0 } = problem;
   const mayRepair = useMayRepair(processDefinitionId);
   const description = given ?? problemWordsOf(problem.kind).describe(problem, mayRepair(problem.kind));
   const hasCount = !isOutage(problem.kind);
@@ -124,6 +124,7 @@ function Row({
           {elementId !== undefined && ` › ${problem.elementName ?? elementId}`}
           {tenantId !== DEFAULT_TENANT && tenantId !== '' && ` · ${tenantId}`}
           {instances !== undefined && instances < count && ` · in ${counted(instances, 'instance')}`}
+          {suspendedIncidents > 0 && ` · ${numberText(suspendedIncidents)} suspended`}
           {problem.hasOneMessage === false && ' · messages vary'}
         </p>
       </div>
@@ -153,14 +154,16 @@ function IncidentAction({ problem }: KindProps) {
     processDefinitionId,
     processDefinitionKeys,
     elementId: element,
-    count,
+    suspendedIncidents = 0,
     causeId,
     errorType = '',
     processInstanceKey,
   } = problem;
+  // The incidents of a suspended instance cannot be resolved until it is resumed.
+  const count = problem.count - suspendedIncidents;
   const canWrite = useContext(CanWrite);
   const isOffered = useOffer();
-  const mayFix = isOffered(NEEDS.repairInstance(processDefinitionId)) && canWrite;
+  const mayFix = count > 0 && isOffered(NEEDS.repairInstance(processDefinitionId)) && canWrite;
   // A plain retry only helps if a worker has failed. Other incidents recur until the instance's data is changed.
   const helpsToRetry = isOutOfRetries(errorType) || errorType === 'UNKNOWN';
   const needs = NEEDS.batchRetry(processDefinitionId);

@@ -60,8 +60,12 @@ export const STATE_LABELS: Readonly<Record<BatchOperation['state'], string>> = {
   FAILED: STATE_WORDS.failed,
 };
 
-export function isUnfinished({ state }: BatchOperation): boolean {
-  return state === 'CREATED' || state === 'ACTIVE' || state === 'SUSPENDED';
+export function isInProgress({ state }: BatchOperation): boolean {
+  return state === 'CREATED' || state === 'ACTIVE';
+}
+
+export function isUnfinished(operation: BatchOperation): boolean {
+  return isInProgress(operation) || operation.state === 'SUSPENDED';
 }
 
 /** Returns the title of a batch operation, such as `Cancel 12 instances`. */
@@ -83,7 +87,7 @@ export function formatProgress(operation: BatchOperation): string {
   } = operation;
   const { ongoing, done, item } = wordsOf(operation.batchOperationType);
   const items = counted(total, item);
-  if (state === 'CREATED' || state === 'ACTIVE') return `${ongoing} ${items}…`;
+  if (isInProgress(operation)) return `${ongoing} ${items}…`;
   const result = `${done} ${completed === total ? '' : `${numberText(completed)} of `}${items}`;
   const failures = failed === 0 ? '' : `; ${numberText(failed)} failed`;
   const end = state === 'COMPLETED' ? '' : ` Batch operation ${labelOf(STATE_LABELS, state).toLowerCase()}.`;

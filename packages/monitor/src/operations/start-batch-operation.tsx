@@ -1,13 +1,13 @@
 /** Starts a batch operation, and returns a notice that shows its live progress. */
 import type { BatchOperation } from '@grevy/api';
 import { toOperation } from '../address.js';
-import { NoticeContent } from '../parts/notice.js';
+import { NoticeContent, useDismissal } from '../parts/notice.js';
 import type { Notice } from '../parts/stage.js';
 import { get, post } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 import { NEEDS } from '../sign-in/needs.js';
 import { useMissingPermission } from '../sign-in/permissions.js';
-import { formatProgress } from './format-operation.js';
+import { formatProgress, isInProgress } from './format-operation.js';
 
 /** The notice that is shown until the operation's progress has loaded, or if the user is not allowed to read the progress. */
 const STARTED = 'Batch operation started.';
@@ -22,9 +22,12 @@ export async function startBatchOperation(path: string, body: object): Promise<N
 
 function OperationNotice({ operationKey }: { operationKey: string }) {
   const mayRead = useMissingPermission(...NEEDS.readBatches()) === undefined;
-  const operation = useQuery(mayRead ? operationKey : undefined, (signal) =>
+  const { value: operation, rejection } = useQuery(mayRead ? operationKey : undefined, (signal) =>
     get<BatchOperation>(`/batch-operations/${operationKey}`, signal),
-  ).value;
+  );
+  const isRunning =
+    operation === undefined ? mayRead && (rejection?.status ?? 500) >= 500 : isInProgress(operation);
+  useDismissal(isRunning ? undefined : operationKey);
   const link = { to: toOperation(operationKey), text: 'View operation' };
   return (
     <NoticeContent

@@ -9,11 +9,16 @@ const HOLD_S = 5;
 const SHOWN_MS = 6_000;
 const SECOND_MS = 1_000;
 
-export function NoticeBar({ notice }: { notice: Notice }) {
+/** Dismisses the notice once `outcome` has been shown for long enough. While it is undefined, the notice stays. */
+export function useDismissal(outcome: unknown): void {
   useEffect(() => {
-    const timer = setTimeout(() => tell(undefined), SHOWN_MS);
+    const timer = outcome === undefined ? undefined : setTimeout(() => tell(undefined), SHOWN_MS);
     return () => clearTimeout(timer);
-  }, [notice]);
+  }, [outcome]);
+}
+
+export function NoticeBar({ notice }: { notice: Notice }) {
+  useDismissal(notice.live === undefined && notice.isPending !== true ? notice : undefined);
   return (
     <div class="notice" role="status">
       {notice.live ?? <NoticeContent {...notice} />}

@@ -6,8 +6,10 @@ import { SharedValue, useSharedValue } from './shared-value.js';
 export interface Notice {
   readonly text: string;
   readonly link?: { readonly to: string; readonly text: string };
-  /** A component that replaces the text and the link, to show live progress. */
+  /** A component that replaces the text and the link, to show live progress. It also decides when the notice is dismissed. */
   readonly live?: ComponentChildren;
+  /** Whether the notice stays until another one replaces it, because it is about a request that has no response yet. */
+  readonly isPending?: boolean;
   /**
    * An action that runs after five seconds unless the user undoes it. Once called, it must send its request immediately, because
    * the page may be closing.
@@ -75,7 +77,7 @@ export function tell(notice: Notice | undefined): void {
 export function sendPending(): void {
   const { pending } = shown.value;
   if (pending === undefined) return;
-  change({ pending: undefined, notice: { text: pending.text } });
+  change({ pending: undefined, notice: { text: pending.text, isPending: true } });
   pending.send().then(tell, (error: unknown) => tell({ text: formatRejection(error) }));
 }
 

@@ -3,7 +3,7 @@ import type { CommonPath, CommonPaths } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import { toInstance } from '../address.js';
 import { Diagram } from '../diagram/diagram.js';
-import { type Model, modelOf, nameIn } from '../diagram/model.js';
+import { type Model, modelOf } from '../diagram/model.js';
 import { counted, numberText } from '../format/numbers.js';
 import { never, useQuery } from '../server/use-query.js';
 import { percentileText, percentText } from './figures.js';
@@ -17,23 +17,20 @@ interface PathsProps {
 export function Paths({ processDefinitionId, common }: PathsProps) {
   const { instances, sampledInstances, paths } = common;
   const [chosenId, choose] = useState<string | undefined>(undefined);
-  const keys = [...new Set(paths.map(({ processDefinitionKey }) => processDefinitionKey))].sort();
-  const models = useQuery(
-    keys.join(),
-    async () => new Map(await Promise.all(keys.map(async (key) => [key, await modelOf(key)] as const))),
-    never,
-  ).value;
   const rows = paths.map((path) => {
-    const model = models?.get(path.processDefinitionKey);
-    return { ...path, id: [...path.sequenceFlowIds].sort().join(' '), model, steps: stepsOf(path, model) };
+    const flows = path.sequenceFlowIds.toSorted().join(' ');
+    const id = [flows, ...path.elements.map(({ elementId }) => elementId).sort()].join();
+    return { ...path, id, flows, steps: stepsOf(path) };
   });
   const chosen = rows.find(({ id }) => id === chosenId) ?? rows[0];
+  const key = chosen?.processDefinitionKey;
+  const model = useQuery(key, () => modelOf(key ?? ''), never).value;
   const isSampled = sampledInstances < instances;
   const about = isSampled ? '≈ ' : '';
   const others = instances - paths.reduce((sum, path) => sum + path.instances, 0);
   const csv = [
     ['Path', 'Sequence flows', isSampled ? 'Instances (estimate)' : 'Instances', 'Median (approx. ms)'],
-    ...rows.map((row) => [row.steps, row.id, row.instances, row.p50Ms]),
+    ...rows.map((row) => [row.steps, row.flows, row.instances, row.p50Ms]),
   ];
   return (
     <Section title="Most common paths" processDefinitionId={processDefinitionId} csv={csv}>
@@ -69,9 +66,9 @@ export function Paths({ processDefinitionId, common }: PathsProps) {
             ))}
           </ol>
           <Diagram
-            model={chosen.model}
+            model={model}
             look="one"
-            marks={Object.fromEntries(idsOn(chosen, chosen.model).map((id) => [id, ['m-done']]))}
+            marks={Object.fromEntries(idsOn(chosen, model).map((id) => [id, ['m-done']]))}
             badges={[]}
             focus={undefined}
             onPick={() => undefined}
@@ -83,27 +80,23 @@ export function Paths({ processDefinitionId, common }: PathsProps) {
   );
 }
 
-/** Returns the IDs of a path's sequence flows and elements, in the order in which they were first reached. */
-function idsOn({ sequenceFlowIds }: CommonPath, model: Model | undefined): readonly string[] {
-  const ids = sequenceFlowIds.flatMap((id) => {
+/** Returns the IDs of a path's elements, and of its sequence flows that connect these elements in the shown version. */
+function idsOn({ sequenceFlowIds, elements }: CommonPath, model: Model | undefined): readonly string[] {
+  const elementIds = elements.map(({ elementId }) => elementId);
+  const flowIds = sequenceFlowIds.filter((id) => {
     const flow = model?.flows.get(id);
-    return flow === undefined ? [] : [flow.source, id, flow.target];
+    return flow !== undefined && elementIds.includes(flow.source) && elementIds.includes(flow.target);
   });
-  return [...new Set(ids)];
+  return [...elementIds, ...flowIds];
 }
 
 /**
  * Formats a path as a chain of element names. It leaves out gateways and unnamed start and end events, which add no information.
  */
-function stepsOf(path: CommonPath, model: Model | undefined): string {
-  if (path.sequenceFlowIds.length === 0) return 'No sequence flow was taken';
-  const isStep = (id: string) => {
-    const element = model?.elements.get(id);
-    if (element === undefined || element.type.endsWith('Gateway')) return false;
-    return element.name !== id || !/^(start|end)Event$/.test(element.type);
-  };
-  return idsOn(path, model)
-    .filter(isStep)
-    .map((id) => nameIn(model, id))
+function stepsOf({ sequenceFlowIds, elements }: CommonPath): string {
+  if (sequenceFlowIds.length === 0) return 'No sequence flow was taken';
+  return elements
+    .filter(({ name, type }) => !(name ? /Gateway$/ : /Gateway$|^(start|end)Event$/).test(type ?? ''))
+    .map(({ elementId, name }) => name || elementId)
     .join(' → ');
 }

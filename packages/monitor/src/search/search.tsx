@@ -1,12 +1,14 @@
 /** The search box in the top bar. It accepts a key, a name, an error message or search terms. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { go } from '../address.js';
+import { parsedFilter } from '../instances/filter.js';
 import { Icon, State } from '../parts/icon.js';
 import { isNarrow } from '../parts/narrow.js';
 import { anyChange, useQuery } from '../server/use-query.js';
 import {
   type Suggestion,
   searchIndex,
+  searchLineOf,
   type SuggestionGroup,
   suggestionsFor,
   targetOf,
@@ -142,7 +144,10 @@ export function Search() {
             </div>
           ))}
           {groups.length === 0 && text.trim() !== '' && (
-            <p class="nothing">No suggestions. Press Enter to search all instances for ‘{text.trim()}’.</p>
+            <p class="nothing">
+              {parsedFilter(searchLineOf(text)).validationError ??
+                `No suggestions. Press Enter to search all instances for ‘${text.trim()}’.`}
+            </p>
           )}
           <footer role="none">
             <span>

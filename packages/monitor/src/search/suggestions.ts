@@ -7,9 +7,19 @@ import type {
   ProcessStatistics,
   SearchPage,
 } from '@grevy/api';
-import { containsWords, INSTANCE_STATE_NAMES, INSTANCE_TERMS, lineOf, keyInText } from '@grevy/api/search';
+import {
+  containsWords,
+  definitionOf,
+  FIND,
+  INSTANCE_STATE_NAMES,
+  INSTANCE_TERMS,
+  lineOf,
+  keyInText,
+  type Term,
+  VARIABLE_PREFIX,
+} from '@grevy/api/search';
 import { DEFAULT_TENANT, toInstance, toInstances, toProcess } from '../address.js';
-import { ELEMENT_TERMS, valueOfTerm, withoutTerms } from '../instances/filter.js';
+import { ELEMENT_TERMS, parsedFilter, valueOfTerm, withoutTerms } from '../instances/filter.js';
 import { savedViews } from '../instances/saved-views.js';
 import type { StateName } from '../parts/icon.js';
 import { modelOf } from '../diagram/model.js';
@@ -80,7 +90,7 @@ export async function suggestionsFor(typed: string, index: SearchIndex): Promise
           : term !== undefined && ELEMENT_TERMS.includes(term)
             ? [{ title: 'Elements', items: await elementItems(index, chosen, value, before, term) }]
             : term !== undefined
-              ? []
+              ? [{ title: 'Search', items: valueItems(text.trim()) }]
               : [
                   {
                     title: 'Processes',
@@ -99,7 +109,7 @@ export async function suggestionsFor(typed: string, index: SearchIndex): Promise
 
 /** Returns the URL of the page that shows the results for a search text. */
 export function targetOf(text: string): string {
-  const line = text.trim();
+  const line = searchLineOf(text);
   const process = valueOfTerm(line, 'process');
   const tenantId = valueOfTerm(line, 'tenant');
   // A search with `tenant:` set to the default tenant opens the instance list, not the process page. The URL of the process page
@@ -108,16 +118,30 @@ export function targetOf(text: string): string {
   return toProcess(process, withoutTerms(line, 'process', 'tenant'), undefined, tenantId);
 }
 
+/**
+ * Returns the search line for a typed text. A text without a search term is a business value, so it is put in quotes if it would
+ * be rejected as syntax, as `INV:2027-17` would.
+ */
+export function searchLineOf(typed: string): string {
+  const text = typed.trim();
+  const { terms, validationError } = parsedFilter(text);
+  const isTerm = ({ name }: Term) =>
+    name.startsWith(VARIABLE_PREFIX) || (name !== FIND && definitionOf(name, INSTANCE_TERMS) !== undefined);
+  const hasTerm = terms.some(isTerm) || text.startsWith(`${FIND}:`);
+  return validationError === undefined || hasTerm ? text : JSON.stringify(text);
+}
+
 /** Suggests two searches for plain words: in the values of instances, and in error messages. */
 function valueItems(text: string): readonly Suggestion[] {
-  if (/[:=<>]/.test(text)) return [];
+  const line = searchLineOf(text);
+  if (line === text && /[:=<>]/.test(text)) return [];
   const error = lineOf([{ name: 'error', value: text.replace(/^"(.*)"$/, '$1') }]);
   return [
     {
       text: `Instances matching ${text}`,
       note: 'any part of a case name, business ID, tag or variable',
       isDefault: true,
-      take: { to: toInstances(text) },
+      take: { to: toInstances(line) },
     },
     { text: `Instances with ${text} in an error message`, note: '', take: { to: toInstances(error) } },
   ];

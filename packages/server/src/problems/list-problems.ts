@@ -15,7 +15,7 @@ import { causeOfMasked, type Filter, isCauseMasked, type Query, type ReadModel }
 import { MAX_LISTED_PROBLEMS } from '../limits.js';
 import { type CheckedKind, checkProblems, withoutDoubts } from './check-problems.js';
 import type { Finding, ProblemSources } from './problem-check.js';
-import { sumOf } from './summed-groups.js';
+import { sumOf, suspendedIn } from './summed-groups.js';
 import { TaskAudience } from './task-audience.js';
 
 const READ = 'PROCESS_DEFINITION.READ_PROCESS_INSTANCE';
@@ -205,6 +205,7 @@ function sumOfCauses(one: ListedProblem, other: ListedProblem): ListedProblem {
     ...((one.lastDate ?? '') < (other.lastDate ?? '') ? other : one),
     count: one.count + other.count,
     instances: sumOf(both, ({ instances = 0 }) => instances),
+    ...suspendedIn(both),
     sinceDate: one.sinceDate < other.sinceDate ? one.sinceDate : other.sinceDate,
     processDefinitionKeys: [
       ...new Set(both.flatMap(({ processDefinitionKeys = [] }) => processDefinitionKeys)),

@@ -1,6 +1,6 @@
 /** Counts the active incidents of each cause, beginning with the newest cause. */
 import { ERROR_TYPES } from '@grevy/protocol';
-import { NEWEST_INCIDENT_KEY } from '../incident-groups.js';
+import { SUSPENDED_KEYS } from '../../entities/process-instances/suspension.js';
 import { keyOf, keyTextOf } from '../result-rows.js';
 import { type ProblemGroup, problemGroupsQuery, PROCESS_COLUMNS } from './problem-group.js';
 
@@ -14,10 +14,13 @@ export interface IncidentCause extends ProblemGroup {
    * server.
    */
   readonly causeBeginning: string;
-  /** The key of the newest incident. */
+  /** The key of the newest incident, preferably of one whose instance is not suspended, because only that can be resolved. */
   readonly incidentKey: string;
   readonly processDefinitionKey: string;
   readonly instances: number;
+  /** How many of the incidents and of the instances are suspended. A broker of release 2.0 leaves these fields out. */
+  readonly suspendedIncidents?: number;
+  readonly suspendedInstances?: number;
   readonly newestMs: number;
   /** The hash of the incidents' message, or null if their messages differ. */
   readonly messageHash: number | null;
@@ -27,13 +30,22 @@ export interface IncidentCause extends ProblemGroup {
 
 type NumberColumn = 'errorType' | 'incidentKey' | 'processDefinitionKey';
 
+const IS_SUSPENDED = `instance IN ${SUSPENDED_KEYS}`;
+
+/** Like `NEWEST_INCIDENT_KEY`, this matches a time, because keys from different partitions are not ordered by time. */
+const SAMPLE_INCIDENT_KEY = `(SELECT key FROM incidents INDEXED BY activeIncidentsByCause
+  WHERE state = 0 AND cause = i.cause AND createdMs = coalesce(i.newestActiveMs, i.newestMs) ORDER BY ${IS_SUSPENDED}, key DESC LIMIT 1)`;
+
 export const INCIDENT_CAUSES = problemGroupsQuery<IncidentCause>((database, query, visible) =>
   database
     .prepare<Omit<IncidentCause, NumberColumn> & Record<NumberColumn, number> & { asked: string | null }>(
       `SELECT ${PROCESS_COLUMNS}, elementId, e.name AS elementName, c.errorType, causeId, substr(c.cause, 1, 50) AS causeBeginning,
-         d.key AS processDefinitionKey, count, ${NEWEST_INCIDENT_KEY} AS incidentKey, instances, oldestMs, newestMs, messageHash, asked
+         d.key AS processDefinitionKey, count, ${SAMPLE_INCIDENT_KEY} AS incidentKey, instances, suspendedIncidents, suspendedInstances,
+         oldestMs, newestMs, messageHash, asked
        FROM (
          SELECT cause, count(*) AS count, count(DISTINCT instance) AS instances,
+           sum(${IS_SUSPENDED}) AS suspendedIncidents, count(DISTINCT instance) FILTER (WHERE ${IS_SUSPENDED}) AS suspendedInstances,
+           max(createdMs) FILTER (WHERE NOT ${IS_SUSPENDED}) AS newestActiveMs,
            min(createdMs) AS oldestMs, max(createdMs) AS newestMs, iif(min(messageHash) = max(messageHash), messageHash, NULL) AS messageHash
          FROM incidents INDEXED BY activeIncidentsByCause WHERE state = 0 GROUP BY cause) i
        JOIN causes c ON c.id = i.cause JOIN elements e ON e.id = c.element

@@ -120,10 +120,17 @@ export const paths: Check = async (operation, inspection) => {
   );
   const nameOf = (flowIds: readonly string[]) => flowIds.toSorted().join(' ');
   expectFields(query, withFields(response, ['instances']), { instances: taken.length });
-  for (const path of itemsIn(response['paths'])) {
-    const name = nameOf(listIn(path['sequenceFlowIds']).map(textIn));
+  // The same flows make several paths if they connect other elements in another version.
+  const listed = Map.groupBy(itemsIn(response['paths']), (path) =>
+    nameOf(listIn(path['sequenceFlowIds']).map(textIn)),
+  );
+  for (const [name, alike] of listed) {
     const instances = taken.filter((flowIds) => nameOf(flowIds) === name).length;
-    expectFields(query, withFields(path, ['instances']), { instances });
+    expectFields(
+      query,
+      { instances: alike.reduce((sum, path) => sum + Number(path['instances']), 0) },
+      { instances },
+    );
   }
 };
 
