@@ -56,7 +56,9 @@ export async function fill({ form, variables, latest = variables, actions }) {
     await frame().then(frame);
     await use(pick(container.querySelectorAll(CONTROLS), index), entry);
   }
-  const sent = await viewer.collect().catch(({ message }) => void problems.push(message));
+  const sent = await viewer
+    .submit((submission) => submission)
+    .catch(({ message }) => void problems.push(message));
   const json = jsonOf(sent?.variables ?? viewer.pendingVariables());
   const text = container.textContent;
   // A checklist of form-js fails if it is removed while it has the focus.

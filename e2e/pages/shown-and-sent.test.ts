@@ -299,7 +299,7 @@ describe.skipIf(CHROMIUM === undefined)('on an open server', () => {
       expect((await office.task(instanceKey)).priority).toBe(90);
     });
 
-    it('keeps the entries of two tabs, and says that a reassignment leaves them behind', async () => {
+    it('keeps the entries of two tabs in turn, and says that a reassignment leaves them behind', async () => {
       const components = ['first', 'second'].map((key) => ({ type: 'textfield', key, label: key }));
       const { page } = await openedTask('twice', { components });
       const opening = page.waitForEvent('popup');
@@ -307,7 +307,7 @@ describe.skipIf(CHROMIUM === undefined)('on an open server', () => {
       const other = await opening;
       await other.getByRole('textbox', { name: 'second' }).waitFor();
       await page.getByRole('textbox', { name: 'first' }).fill('one');
-      await other.getByText(/another tab/).waitFor();
+      await button(other, 'Continue here').click();
       await other.getByRole('textbox', { name: 'second' }).fill('two');
       await page.getByText(/another tab/).waitFor();
       await page.reload();

@@ -234,7 +234,8 @@ describe.skipIf(CHROMIUM === undefined)('a submitted form', () => {
     it('says in plain words that its instance is suspended', async () => {
       const { processInstanceKey } = await open([field('textfield', 'note')], {});
       await post(`/process-instances/${processInstanceKey}/suspension`, {});
-      await expectBlocked('This case is paused');
+      await page.getByText('This case is paused').waitFor();
+      expect(await button(page, 'Complete').isDisabled()).toBe(true);
     });
 
     it('says that a rule needs a masked value, and lets the server validate one', async () => {

@@ -34,11 +34,23 @@ const variablesOf = (values: object) =>
 
 async function open(components: object[], values = {}, { draft, ...content } = {}) {
   const marked = { querySelector: () => marked, focus: vi.fn(), blur: vi.fn(), scrollIntoView: vi.fn() };
-  const container = { querySelector: () => marked, contains: (element) => element === marked };
+  const container = {
+    querySelector: () => marked,
+    contains: (element) => element === marked,
+    addEventListener: vi.fn(),
+  };
   const schema = JSON.stringify({ components });
   const viewer = new FormViewer(container, { schema, variables: variablesOf(values), ...content });
   const form = Form.latest;
-  const names = ['onEdit', 'onChange', 'onSubmit', 'onOutdatedDraft', 'onInvalidExpression', 'onFailure'];
+  const names = [
+    'onEdit',
+    'onChange',
+    'onSubmit',
+    'onOutdatedDraft',
+    'onChangedFields',
+    'onInvalidExpression',
+    'onFailure',
+  ];
   const listeners = Object.fromEntries(names.map((name) => [name, vi.fn()]));
   await viewer.open(draft, listeners);
   return {
@@ -52,7 +64,7 @@ async function open(components: object[], values = {}, { draft, ...content } = {
     draft: () => JSON.parse(JSON.stringify(listeners.onEdit.mock.lastCall[0])),
     /** The body that is sent, or the message for the person. */
     async submit() {
-      const outcome = viewer.collect().then(jsonOf, ({ message }) => message);
+      const outcome = viewer.submit(jsonOf).catch(({ message }) => message);
       await pass(10);
       return outcome;
     },
@@ -67,7 +79,11 @@ it('draws and submits every digit of a number, also from a draft', async () => {
   expect(form.drawn('a.n').type).toBe(NumberField);
   expect(form.data.a.rest).toEqual([1.5, null]);
   enter('b', { __digits: LONG });
-  expect(draft()).toEqual({ data: { b: { __digits: LONG } }, fileNames: [] });
+  expect(draft()).toEqual({
+    data: { b: { __digits: LONG } },
+    fileNames: [],
+    fingerprints: expect.any(Object),
+  });
   const { submit } = await open(fields, values, { draft: draft() });
   expect(await submit()).toBe(`{"variables":{"a":{"n":${LONG},"rest":[1.5,null]},"b":${LONG},"c":""}}`);
 });
@@ -128,10 +144,10 @@ it('neither checks nor sends a hidden field', async () => {
 
 it('keeps a masked value, and refuses its placeholder as an entry', async () => {
   const { enter, submit } = await open([field('card.name'), field('b')], { card: { pin: '(hidden)' } });
-  enter('card.name', 'Ana');
-  expect(JSON.parse(await submit()).keptValues).toEqual({ '/card/pin': '/card/pin' });
   enter('card.name', '(hidden)');
   expect(await submit()).toBe(texts.form.hasPlaceholder);
+  enter('card.name', 'Ana');
+  expect(JSON.parse(await submit()).keptValues).toEqual({ '/card/pin': '/card/pin' });
 });
 
 describe('the rows of a list', () => {
@@ -206,11 +222,26 @@ describe('the rows of a list', () => {
   });
 });
 
+it.each([
+  ['removes the chosen option', { all: ['a'] }, 1],
+  ['locks the field', { all: ['a', 'b'], isLocked: true }, 1],
+  ['adds an option', { all: ['a', 'b', 'c'] }, 0],
+  ['leaves the field empty', { all: ['a', 'b'], one: null }, 0],
+])(
+  'marks a field only if a change takes its entry away or changes it: one that %s',
+  async (_, values, marks) => {
+    const fields = [field('one', 'select', { valuesKey: 'all', readonly: '=isLocked = true' })];
+    const { form, enter, draft } = await open(fields, { all: ['a', 'b'] });
+    enter('one', form.field('one').field.values[1].value);
+    expect((await open(fields, values, { draft: draft() })).onChangedFields).toHaveBeenCalledTimes(marks);
+  },
+);
+
 it('restores nothing that the person could not enter', async () => {
   const fields = [
     field('a', 'textfield', { readonly: true }),
     field('b', 'expression', { expression: '=1' }),
-    field('c', 'filepicker'),
+    field('c', 'filepicker', { readonly: true }),
   ];
   const draft = { data: { a: 'x', b: 2, c: [{ documentId: 'x' }] } };
   const { viewer } = await open(fields, {}, { draft });
@@ -237,7 +268,7 @@ describe('a chosen file', () => {
     const requests = serve(() => reference('new'));
     const { enter, submit, draft, viewer } = await chosen();
     enter('a', 1);
-    expect(draft()).toEqual({ data: { a: 1 }, fileNames: ['old', 'new'] });
+    expect([draft().data, draft().fileNames]).toEqual([{ a: 1 }, ['new']]);
     expect(viewer.pendingVariables().files[1].metadata.contentType).toBe('application/octet-stream');
     expect(JSON.parse(await submit()).variables).toEqual({
       a: 1,

@@ -45,7 +45,8 @@ vi.useFakeTimers({
   toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'],
 });
 beforeEach(() => {
-  vi.setSystemTime(NOW).stubEnv('TZ', 'Europe/Berlin').stubGlobal('localStorage', new MockStorage());
+  vi.setSystemTime(NOW).stubEnv('TZ', 'Europe/Berlin');
+  for (const name of ['localStorage', 'sessionStorage']) vi.stubGlobal(name, new MockStorage());
   location.href = START;
   location.reload.mockClear();
   postToOtherTabs.mockClear();

@@ -5,7 +5,7 @@ import { startBatchOperation } from '../src/operations/start-batch-operation.js'
 import { NoticeBar } from '../src/parts/notice.js';
 import { sendPending, tell, useShown } from '../src/parts/stage.js';
 
-vi.mock('../src/server/changes.js', () => ({ onChange: () => () => undefined }));
+vi.mock('../src/server/changes.js', () => ({ onChange: () => vi.fn(), lastHeardEvent: vi.fn() }));
 
 /** Shows the current notice, and returns whether it is still there a minute later. */
 async function staysLong() {
@@ -13,8 +13,8 @@ async function staysLong() {
   const { notice } = shown.current;
   await renderHook(NoticeBar, { notice });
   if (notice.live) await renderHook(notice.live.type, notice.live.props);
-  // The first round lets the operation's state arrive.
-  for (let round = 0; round < 3; round++) await pass(20_000);
+  await pass(100);
+  await pass(60_000);
   return shown.current.notice !== undefined;
 }
 

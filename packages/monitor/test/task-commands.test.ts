@@ -25,18 +25,28 @@ it.each([
   expect(requests.map((request) => [request.line, request.body])).toEqual([[line, body]]);
 });
 
-it.each([
-  [400, 'Request property [expectedVariables] is unknown; known are: variables, action, keptValues.', 2],
-  [409, "Expected to change user task with key '7' as it was read, but these have changed since: a", 1],
-])(
-  'repeats a completion without its condition only for a gateway of 1.7 (%i)',
-  async (status, detail, count) => {
-    const requests = serve(() => rejected(status, detail));
-    const bodies = [{ variables: { a: 1 }, expectedVariables: { a: '' } }, { variables: { a: 1 } }];
-    await expect(complete({ userTaskKey: '7' }, bodies[0])).rejects.toThrow(detail);
-    expect(requests.map(({ body }) => body)).toEqual(bodies.slice(0, count));
-  },
-);
+it('never repeats a completion without its condition', async () => {
+  const detail = 'Request property [expectedVariables] is unknown; known are: variables, action, keptValues.';
+  const requests = serve(() => rejected(400, detail));
+  const body = { variables: { a: 1 }, expectedVariables: { a: '' } };
+  await expect(complete({ userTaskKey: '7' }, body)).rejects.toThrow(detail);
+  expect(requests.map((request) => request.body)).toEqual([body]);
+});
+
+it('leaves a draft to the tab that has saved it last, even if no event says so', async () => {
+  const [first, second] = [
+    await renderHook(useDraft, 'ana', 'review'),
+    await renderHook(useDraft, 'ana', 'review'),
+  ];
+  second.current.save({ data: { a: 2 } });
+  first.current.save({ data: { a: 1 } });
+  first.current.remove();
+  await first.rerender('ana', 'review');
+  expect(first.current.isTakenOver).toBe(true);
+  first.current.takeBack();
+  await first.rerender('ana', 'review');
+  expect(first.current).toMatchObject({ isTakenOver: false, restored: { data: { a: 2 } } });
+});
 
 it('says that a draft is not saved once the storage is full', async () => {
   const draft = await renderHook(useDraft, 'ana', 'review');

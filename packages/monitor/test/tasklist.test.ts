@@ -160,7 +160,7 @@ describe('completing a task', () => {
     const onCompleted = vi.fn();
     const hook = await renderHook(useCompletion, { ...TASK, assignee }, 'ana', claimsFirst, onCompleted);
     for (let edit = 0; edit < edits; edit++) hook.current.onEdit();
-    const click = () => hook.current.submit(async () => COMPLETE.body);
+    const click = () => hook.current.submit((send) => send(COMPLETE.body));
     await Promise.all([click(), click(), pass()]);
     await pass(100);
     return { ...hook.current, completions: onCompleted.mock.calls.length };
@@ -204,7 +204,7 @@ describe('completing a task', () => {
     await hook.rerender(null);
     hook.current.onEdit();
     await hook.rerender('ben');
-    await Promise.all([hook.current.submit(vi.fn()), pass()]);
+    await Promise.all([hook.current.submit((send) => send({})), pass()]);
     expect([hook.current.problem, requests]).toMatchObject([undefined, [CLAIM, CLAIM, CLAIM]]);
   });
 
@@ -216,7 +216,7 @@ describe('completing a task', () => {
       'CREATED',
     );
     for (const attempt of ['first', 'second']) {
-      void hook.current.submit(() => delayed(10, {}));
+      void hook.current.submit((send) => delayed(10, {}).then(send));
       await pass();
       expect(hook.current, attempt).toMatchObject({ isPending: true, problem: undefined });
       await pass(10);
@@ -286,11 +286,19 @@ it.each([
   async (userTasks, request, to, name) => {
     serve((path) => (path.endsWith('next-step') ? { userTasks } : (request ?? rejected(404))));
     tell(undefined);
-    await showStarted('7', 'Order', ANA);
+    await showStarted('7', 'Order', ANA, () => true);
     expect([location.pathname, rememberedRequests(ANA)]).toEqual([TASKLIST + to, ['7']]);
     expect((await renderHook(useShown)).current.notice.text).toBe(`Started: ${name}. Reference: 7`);
   },
 );
+
+it('only links to the request if its user has left the start form meanwhile', async () => {
+  serve((path) => (path.endsWith('next-step') ? { userTasks: [] } : {}));
+  const before = location.href;
+  await showStarted('7', 'Order', ANA, () => false);
+  expect(location.href).toBe(before);
+  expect((await renderHook(useShown)).current.notice.link.to).toBe(`${TASKLIST}/requests/7`);
+});
 
 it('names the tenant in the address of a start form, unless it is the default one', () => {
   const addresses = ['<default>', 'acme'].map((tenantId) =>

@@ -191,6 +191,18 @@ it('exports the instances that contain a word, and rejects the word in the filte
   });
 });
 
+it('says that the instance of a task is suspended', async () => {
+  const [{ task }] = (await inbox({ view: 'later' })).body.items;
+  const suspendedAfter = async (change) => {
+    await send(api, 'POST', `/process-instances/${task.processInstanceKey}/${change}`);
+    const { items } = (await inbox({ view: 'all' })).body;
+    const one = (await send(api, 'GET', `/grevy/inbox/${task.userTaskKey}`)).body;
+    return [...items, one].filter(({ isSuspended }) => isSuspended).map(({ caseName }) => caseName);
+  };
+  expect(await suspendedAfter('suspension')).toEqual(['snoozed', 'snoozed']);
+  expect(await suspendedAfter('resumption')).toEqual([]);
+});
+
 it('moves a completed task to the view done', async () => {
   const [{ task }] = (await inbox({ view: 'later' })).body.items;
   await send(api, 'POST', `/user-tasks/${task.userTaskKey}/completion`);

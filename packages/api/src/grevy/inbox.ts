@@ -57,7 +57,12 @@ export const inboxRequest = object(
 
 export type InboxRequest = Read<typeof inboxRequest>;
 
-export const inboxItem = object({ task: userTaskResource.searchResult, caseName: nullable(text) });
+export const inboxItem = object({
+  task: userTaskResource.searchResult,
+  caseName: nullable(text),
+  /** Whether the task's process instance is suspended, so that the task cannot be changed. */
+  isSuspended: flag,
+});
 
 export type InboxItem = Result<typeof inboxItem>;
 

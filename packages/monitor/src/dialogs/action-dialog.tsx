@@ -2,10 +2,11 @@
  * A dialog that performs an action. Its footer shows the action's effect or the server's rejection, and the close and confirm
  * buttons.
  */
-import { useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { Dialog, type DialogProps } from '../parts/dialog.js';
 import { State } from '../parts/icon.js';
 import { closeDialog, type Notice, tell } from '../parts/stage.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { formatRejection } from '../format/rejections.js';
 import { useDeniedText } from '../sign-in/denial.js';
 import type { Needs } from '../sign-in/permissions.js';
@@ -49,6 +50,8 @@ function ActionFoot(props: ActionFootProps) {
   const [sending, setSending] = useState<Sending>('no');
   const [rejection, setRejection] = useState<string>();
   const problem = denied ?? rejection;
+  const isMounted = useIsMounted();
+  const confirm = useRef<HTMLButtonElement>(null);
   const start = async () => {
     if (sending !== 'no') return;
     // A field whose text would be lost or misread says in this attribute what the user has to do first.
@@ -57,15 +60,19 @@ function ActionFoot(props: ActionFootProps) {
     if (unfinished !== null) return unfinished.focus();
     setSending('sending');
     const slow = setTimeout(() => setSending('slow'), SLOW_MS);
+    const unlock = lockFields(confirm.current);
+    // The user may close this dialog and open another one before the server responds.
     try {
       const notice = await send();
       if (notice !== undefined) {
-        closeDialog();
+        if (isMounted()) closeDialog();
         tell(notice);
       }
     } catch (error) {
-      setRejection(formatRejection(error));
+      if (isMounted()) setRejection(formatRejection(error));
+      else tell({ text: formatRejection(error) });
     } finally {
+      unlock();
       clearTimeout(slow);
       setSending('no');
     }
@@ -88,6 +95,7 @@ function ActionFoot(props: ActionFootProps) {
         {close ?? texts.close}
       </button>
       <button
+        ref={confirm}
         type="button"
         class={isDangerous === true ? 'danger' : 'primary'}
         aria-busy={sending !== 'no'}
@@ -98,4 +106,21 @@ function ActionFoot(props: ActionFootProps) {
       </button>
     </>
   );
+}
+
+/**
+ * Locks the fields of a dialog while its action is being sent, because a later entry would be shown and never arrive. A deployed
+ * form locks itself, after it has led the user to any invalid field.
+ * @returns the function that unlocks the fields
+ */
+function lockFields(confirm: HTMLElement | null): () => void {
+  const body = confirm?.closest('.sheet')?.querySelector<HTMLElement>('.sheet-body:not(:has(.form))');
+  if (!body) return () => undefined;
+  const focused = body.querySelector<HTMLElement>(':focus');
+  if (focused !== null) confirm?.focus();
+  body.inert = true;
+  return () => {
+    body.inert = false;
+    if (document.activeElement === confirm) focused?.focus();
+  };
 }

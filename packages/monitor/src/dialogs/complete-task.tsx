@@ -5,7 +5,7 @@ import { callText } from '../format/commands.js';
 import { validationErrorOfVariables } from '../format/json.js';
 import { formatRejection } from '../format/rejections.js';
 import { contentOf } from '../forms/form-content.js';
-import { collectFrom } from '../forms/form-view.js';
+import { submitForm } from '../forms/form-view.js';
 import type { FormContent, FormViewer } from '../forms/form-viewer.js';
 import { SameAs } from '../parts/copy.js';
 import { openDialog, tell } from '../parts/stage.js';
@@ -58,7 +58,7 @@ function CompleteTask({ userTaskKey, elementName, form }: CompleteTaskProps) {
       isReady={shownForm === undefined ? validationErrorOfVariables(text) === undefined : isFormOpen}
       send={async () => {
         if (shownForm === undefined) await post(path, { variables: typed });
-        else await complete({ userTaskKey }, await collectFrom(viewer));
+        else await submitForm(viewer, (submission) => complete({ userTaskKey }, submission));
         return { text: 'Task completed.' };
       }}
     >

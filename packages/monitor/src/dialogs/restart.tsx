@@ -18,6 +18,7 @@ import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { jsonOf } from '../server/json-text.js';
 import { post } from '../server/request.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { never, useQuery } from '../server/use-query.js';
 import { ActionDialog } from './action-dialog.js';
 
@@ -57,10 +58,14 @@ export function RestartInstance({ processInstanceKey, isCanceled, model }: Resta
   const nameOf = (id: string) => nameIn(model, id);
   const named = ({ elementId: id, message }: RestartDifference | RestartRefusal) =>
     id === null ? message : message.replaceAll(`'${id}'`, () => `'${nameOf(id)}'`);
+  const isMounted = useIsMounted();
   const send = async () => {
     const result = await post<RestartResult>(path, body);
-    go(toInstance(result.processInstanceKey));
-    return { text: result.isRepeated ? 'The instance was already restarted.' : 'Instance restarted.' };
+    const to = toInstance(result.processInstanceKey);
+    const text = result.isRepeated ? 'The instance was already restarted.' : 'Instance restarted.';
+    if (!isMounted()) return { text, link: { to, text: 'View instance' } };
+    go(to);
+    return { text };
   };
   const flags =
     from === 'BEGINNING' ? ['--from-beginning'] : rerunElementIds.flatMap((id) => ['--rerun', id]);

@@ -19,9 +19,10 @@ import {
 import { hasHiddenPart } from '../server/masks.js';
 import { formatRejection } from '../format/rejections.js';
 import { startFormOf } from '../forms/form-content.js';
-import { collectFrom } from '../forms/form-view.js';
+import { submitForm } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
 import type { Notice } from '../parts/stage.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { never, useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { ActionDialog } from './action-dialog.js';
@@ -59,14 +60,16 @@ export function StartInstance(props: StartInstanceProps) {
     async () => ({ form: await startFormOf(definition) }),
     never,
   );
+  const isMounted = useIsMounted();
   const pendingKey = useRef<string | undefined>(undefined);
   const start = async (body: object): Promise<Notice> => {
     const processInstanceKey = await startInstance(body, pendingKey);
-    if (opensIt) go(toInstance(processInstanceKey, { play: 'on' }));
+    if (opensIt && isMounted()) go(toInstance(processInstanceKey, { play: 'on' }));
     return { text: 'Instance started.', link: { to: toInstance(processInstanceKey), text: 'View instance' } };
   };
   if (!wantsForm) return <StartWithVariables {...props} start={start} />;
-  const send = async () => start({ processDefinitionKey, tenantId, ...(await collectFrom(viewer)) });
+  const send = () =>
+    submitForm(viewer, (submission) => start({ processDefinitionKey, tenantId, ...submission }));
   return (
     <ActionDialog {...titlesOf(definition)} action="Start instance" isReady={isFormOpen} send={send}>
       {rejection !== undefined && (

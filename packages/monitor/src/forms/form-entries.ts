@@ -11,7 +11,8 @@ import {
   memoized,
   writeValue,
 } from '@grevy/forms';
-import { expectedReferenceOf, placeholderOf, referenceOf } from './documents.js';
+import { changedIn, changedSince, type Fingerprints, fingerprintsOf } from './changed-fields.js';
+import { expectedReferenceOf, isUploaded, placeholderOf, referenceOf } from './documents.js';
 import { choiceOf, drawnChoiceOf, drawnValueOf, entryOf, hasOptions } from './drawn-values.js';
 import { type InvalidEntry, isInvalidEntry } from './form-values.js';
 import { type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
@@ -20,8 +21,10 @@ import { type Data, isData, listOf, valueAt, withValueAt } from './schema.js';
 export interface Draft {
   /** The entered values, structured like the form's variables. The entries for a stored list are below its digest. */
   readonly data: Data;
-  /** The names of the chosen files. Only the names are kept, because a web page cannot reopen a file by itself. */
+  /** The names of the files that are not uploaded yet. Only the names are kept, because a web page cannot reopen a file by itself. */
   readonly fileNames: readonly string[];
+  /** What the fields were like when the draft was saved. Without this, no field is marked as changed. */
+  readonly fingerprints?: Fingerprints;
 }
 
 /** The property in which a draft stores a row's original index, so that the row is recognized after other rows were removed. */
@@ -33,6 +36,10 @@ const LIST = '__list ';
 export class FormEntries {
   readonly #invalid = new Map<FilledField, InvalidEntry>();
   readonly #files = new Map<FilledField, readonly File[]>();
+  /** The uploaded files that a draft has for a picker. A file that is replaced stays here until its successor is uploaded. */
+  readonly #attached = new Map<FilledField, readonly File[]>();
+  /** The fields that somebody else has changed since the draft was begun. */
+  changed: ReadonlySet<FilledField> = new Set();
 
   /**
    * Returns where a draft has a field's entry. Only its position identifies a row, so the entries for a stored list are kept below
@@ -75,6 +82,9 @@ export class FormEntries {
   }
 
   chooseFiles(field: FilledField, files: readonly File[]): void {
+    const before = this.filesOf(field);
+    if (files.every((file) => isUploaded(file) || before.includes(file)))
+      this.#attached.set(field, files.filter(isUploaded));
     this.#files.set(field, files);
     this.enter(field, files.length === 0 ? null : files.map(expectedReferenceOf));
   }
@@ -90,29 +100,55 @@ export class FormEntries {
     }
   }
 
-  discard(): void {
-    this.#invalid.clear();
-    this.#files.clear();
-    for (const field of this.form.root.fields.values()) field.discardEntries();
+  /** Removes the entries of the given fields, or else of the whole form. */
+  discard(fields: Iterable<FilledField> = this.form.root.fields.values()): void {
+    for (const field of fields) {
+      for (const entries of [this.#invalid, this.#files, this.#attached]) entries.delete(field);
+      field.discardEntries();
+    }
+  }
+
+  /**
+   * Makes entries of the values that the untouched fields show, where `latest` has other ones. A person who has tried to submit
+   * the form has given these values as their answer, such as an unticked box for a refusal.
+   */
+  keepAnswersAgainst(latest: FilledForm): void {
+    for (const field of changedIn(latest, this.form)) {
+      if (field.isList || !field.isEditable || field.entry !== undefined) continue;
+      if (isPicker(field)) this.chooseFiles(field, this.filesOf(field));
+      else field.enter(field.visibleValue);
+    }
   }
 
   get draft(): Draft {
     const files = this.#changedPickers().flatMap((field) => this.filesOf(field));
     const data = this.#draftOf(this.form.root);
-    return { data: isData(data) ? data : {}, fileNames: files.map(({ name }) => name) };
+    return {
+      data: isData(data) ? data : {},
+      fileNames: files.filter((file) => !isUploaded(file)).map(({ name }) => name),
+      fingerprints: fingerprintsOf(this.form, this.changed),
+    };
   }
 
-  restore(data: unknown, row: FilledRow = this.form.root): void {
+  /** Enters the entries of a draft, and finds the fields that have changed since it was saved. */
+  restore({ data, fingerprints = {} }: Draft): void {
+    this.#restoreRow(data, this.form.root);
+    this.form.update();
+    this.changed = new Set(changedSince(fingerprints, this.form));
+  }
+
+  #restoreRow(data: unknown, row: FilledRow): void {
     for (const field of row.fields.values()) {
       const saved = valueAt(data, this.#pathOf(field));
-      if (saved === undefined || !field.isReachable || field.isComputed || isPicker(field)) continue;
-      if (!field.isList) this.enter(field, saved, entryOf);
+      if (saved === undefined || !field.isReachable || field.isComputed) continue;
+      if (isPicker(field)) this.chooseFiles(field, listOf(saved).filter(isData).map(placeholderOf));
+      else if (!field.isList) this.enter(field, saved, entryOf);
       else if (Array.isArray(saved)) {
         const old = field.canResize ? field.rows.splice(0) : field.rows;
         for (const item of saved) {
           const known = old[Number(valueAt(item, [ROW]))];
           const inner = field.canResize ? field.addRow(known) : known;
-          if (inner !== undefined) this.restore(item, inner);
+          if (inner !== undefined) this.#restoreRow(item, inner);
         }
       }
     }
@@ -144,7 +180,8 @@ export class FormEntries {
   }
 
   #draftOfField(field: FilledField): unknown {
-    if (field.entry === undefined || isPicker(field)) return undefined;
+    if (isPicker(field)) return this.#attached.get(field)?.map(expectedReferenceOf);
+    if (field.entry === undefined) return undefined;
     const [value, invalid] = [drawnValueOf(field.entry), this.#invalid.get(field)];
     return invalid === undefined ? value : { ...invalid, chosen: value };
   }

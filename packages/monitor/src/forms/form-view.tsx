@@ -8,9 +8,9 @@ import { messageOf } from '@grevy/protocol/message-of';
 import { BASE_PATH } from '../base-path.js';
 import { texts } from '../texts/texts.js';
 import { FormFailure } from './form-failure.js';
-import type { Draft, FormContent, FormListeners, FormViewer } from './form-viewer.js';
+import type { Draft, FormContent, FormListeners, FormViewer, SendForm } from './form-viewer.js';
 
-interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onChange' | 'onSubmit'>> {
+interface FormViewProps extends Partial<Pick<FormListeners, 'onOpen' | 'onEdit' | 'onChange' | 'onSubmit'>> {
   readonly content: FormContent;
   /** A ref that holds the form's viewer while the form is open. */
   readonly viewer: RefObject<FormViewer | null>;
@@ -21,8 +21,23 @@ interface FormViewProps extends Partial<Pick<FormListeners, 'onEdit' | 'onChange
   readonly onOpenChange: (isOpen: boolean) => void;
 }
 
+type Opening = Pick<FormViewProps, 'content' | 'draft'>;
+
 export function FormView(props: FormViewProps) {
+  const [reopened, setReopened] = useState<Opening & { readonly count: number }>();
+  const reopen = (opening: Opening) => setReopened({ ...opening, count: (reopened?.count ?? 0) + 1 });
+  return <OpenForm key={reopened?.count} {...props} {...reopened} onReopen={reopen} />;
+}
+
+interface OpenFormProps extends FormViewProps {
+  /** How often the form has been opened again to show the changes of others. */
+  readonly count?: number;
+  readonly onReopen: (opening: Opening) => void;
+}
+
+function OpenForm(props: OpenFormProps) {
   const { content, viewer, draft, isReadOnly = false, onOpenChange } = props;
+  const entered = useRef(draft);
   const box = useRef<HTMLDivElement>(null);
   const latest = useRef(props);
   latest.current = props;
@@ -30,6 +45,8 @@ export function FormView(props: FormViewProps) {
   const [failure, setFailure] = useState<{ readonly error: unknown }>();
   const [syntaxError, setSyntaxError] = useState<string>();
   const [isDraftOutdated, setDraftOutdated] = useState(false);
+  const [hasChangedFields, setChangedFields] = useState(false);
+  const [rejections, setRejections] = useState(0);
   const blockedHosts = useBlockedHosts();
 
   useEffect(() => {
@@ -42,10 +59,16 @@ export function FormView(props: FormViewProps) {
       if (isGone || box.current === null) return;
       opened = new FormViewer(box.current, content);
       await opened.open(draft, {
-        onEdit: (edited) => latest.current.onEdit?.(edited),
+        onEdit: (edited) => {
+          entered.current = edited;
+          latest.current.onEdit?.(edited);
+        },
+        onOpen: (shown) => latest.current.onOpen?.(shown),
         onChange: (changed) => latest.current.onChange?.(changed),
         onSubmit: () => latest.current.onSubmit?.(),
         onOutdatedDraft: () => setDraftOutdated(true),
+        onChangedFields: () => setChangedFields(true),
+        onOutdated: () => setRejections((count) => count + 1),
         onInvalidExpression: (message) => setSyntaxError((first) => first ?? message),
         onFailure: (error) => setFailure({ error }),
       });
@@ -63,14 +86,25 @@ export function FormView(props: FormViewProps) {
     onOpenChange(isOpen && failure === undefined);
     return () => onOpenChange(false);
   }, [isOpen, failure]);
-  useEffect(() => viewer.current?.setReadOnly(isReadOnly), [isOpen, isReadOnly]);
+  useLayoutEffect(() => viewer.current?.setReadOnly(isReadOnly), [isOpen, isReadOnly]);
+  useEffect(() => {
+    if (!isOpen || props.count === undefined) return;
+    const mark = box.current?.querySelector('.form-changed');
+    mark?.scrollIntoView({ block: 'center' });
+    mark?.querySelector<HTMLElement>('input, textarea, button')?.focus({ preventScroll: true });
+  }, [isOpen]);
+  const showChanges = async () => {
+    const variables = (await content.reload?.()) ?? content.variables;
+    props.onReopen({ content: { ...content, variables }, draft: entered.current });
+  };
 
   return (
     <div class="form" aria-busy={!isOpen && failure === undefined}>
       {failure !== undefined && <Failure error={failure.error} />}
-      {isDraftOutdated && (
-        <p class="remark warning" role="status">
-          {texts.form.outdatedDraft}
+      {rejections > 0 && <Outdated key={rejections} onShowChanges={showChanges} />}
+      {rejections === 0 && (hasChangedFields || isDraftOutdated) && (
+        <p class="form-warning" role="status">
+          {hasChangedFields && texts.form.changed.fields} {isDraftOutdated && texts.form.outdatedDraft}
         </p>
       )}
       {blockedHosts.length > 0 && <p class="form-blocked">{texts.form.blocked(blockedHosts.join(', '))}</p>}
@@ -81,6 +115,22 @@ export function FormView(props: FormViewProps) {
         </div>
       )}
       <div ref={box} hidden={failure !== undefined} />
+    </div>
+  );
+}
+
+function Outdated({ onShowChanges }: { readonly onShowChanges: () => Promise<void> }) {
+  const button = useRef<HTMLButtonElement>(null);
+  const [hasFailed, setFailed] = useState(false);
+  useEffect(() => button.current?.focus(), []);
+  return (
+    <div class="form-failure form-outdated" role="alert">
+      <p>
+        {texts.form.outdated} {hasFailed && texts.problems.unreachable}
+      </p>
+      <button ref={button} type="button" onClick={() => void onShowChanges().catch(() => setFailed(true))}>
+        {texts.form.changed.show}
+      </button>
     </div>
   );
 }
@@ -106,11 +156,14 @@ function TechnicalDetails({ text }: { readonly text: string }) {
 }
 
 /**
- * Validates the open form and returns the variables to submit.
- * @throws Error with a message that can be shown to the user
+ * Validates the open form and sends its variables.
+ * @throws the error of `send`, or an Error with a message that can be shown to the user
  */
-export function collectFrom({ current }: RefObject<FormViewer | null>): ReturnType<FormViewer['collect']> {
-  return current === null ? Promise.reject(new Error(texts.form.notOpen)) : current.collect();
+export function submitForm<Result>(
+  { current }: RefObject<FormViewer | null>,
+  send: SendForm<Result>,
+): Promise<Result> {
+  return current === null ? Promise.reject(new Error(texts.form.notOpen)) : current.submit(send);
 }
 
 /** Returns the hosts whose images and frames the content security policy has blocked. */

@@ -12,12 +12,15 @@ import {
   sentVariables,
   syntaxErrorOf,
 } from '@grevy/forms';
+import { errorReasonOf } from '@grevy/protocol/error-reason';
+import { messageOf } from '@grevy/protocol/message-of';
 import { JsonText, parseExactly } from '../server/json-text.js';
 import { hasHiddenPart, hasMasks } from '../server/masks.js';
 import { texts } from '../texts/texts.js';
 import { drawnValueOf } from './drawn-values.js';
 import type { FileRegistry } from './fields/bound-field.js';
 import { type Draft, FormEntries } from './form-entries.js';
+import { followEvents } from './form-events.js';
 import { FormFailure } from './form-failure.js';
 import { browserRuntime } from './form-feel.js';
 import { drawnSchemaOf, replaceFields, servicesOf, translateImport } from './form-services.js';
@@ -44,14 +47,22 @@ export interface FormSubmission {
   readonly expectedVariables?: object;
 }
 
+export type SendForm<Result> = (submission: FormSubmission) => Promise<Result>;
+
 export interface FormListeners {
+  /** Called with the draft of the form as it is first shown. */
+  readonly onOpen?: (draft: Draft) => void;
   readonly onEdit: (draft: Draft) => void;
   /** Called after the form is redrawn with new data, whether the user or an expression has changed it. */
   readonly onChange: (viewer: FormViewer) => void;
-  /** Called when the user presses the form's own submit button or Enter. */
+  /** Called when the user presses the form's own submit button, Enter or Ctrl+Enter. */
   readonly onSubmit: () => void;
   /** Called if the draft has entries for a list that has changed since, which are left out. */
   readonly onOutdatedDraft?: () => void;
+  /** Called if somebody else has changed fields since the draft was saved. These fields are marked. */
+  readonly onChangedFields?: () => void;
+  /** Called if a submission has failed for somebody else's change. The form has to be opened again, with the latest variables. */
+  readonly onOutdated?: () => void;
   /** Called if an expression of the form has a syntax error. */
   readonly onInvalidExpression: (message: string) => void;
   /** Called if rendering the form fails after its schema was imported. */
@@ -70,8 +81,12 @@ export class FormViewer {
   readonly #entries: FormEntries;
   readonly #visited = new Set<FilledField>();
   readonly #schema: Component;
+  readonly #json: string;
   readonly #reload: FormContent['reload'];
+  readonly #closing = new AbortController();
+  #listeners: FormListeners | undefined;
   #isReadOnly = false;
+  #isSubmitted = false;
 
   /** @throws Error if the schema is missing or invalid, or if a variable is not valid JSON */
   constructor(
@@ -79,6 +94,7 @@ export class FormViewer {
     { schema, variables, people = new Map(), reload }: FormContent,
   ) {
     if (schema === undefined) throw new FormFailure(texts.form.missing);
+    this.#json = schema;
     this.#reload = reload;
     this.#schema = drawnSchemaOf(withNamesOfPeople(schemaOf(schema), people));
     this.#filled = new FilledForm(schema, variables, browserRuntime(), hasMasks());
@@ -100,6 +116,7 @@ export class FormViewer {
    */
   async open(draft: Draft | undefined, listeners: FormListeners): Promise<void> {
     const [form, entries] = [this.#form, this.#entries];
+    this.#listeners = listeners;
     const redraw = () => {
       try {
         this.#redraw();
@@ -116,7 +133,7 @@ export class FormViewer {
       (change: (list: FilledField, index: number) => void) =>
       ({ dataPath, index }: RowEvent) => {
         const list = this.#filled.fields.find(({ path }) => path.join('.') === dataPath.join('.'));
-        if (list?.isEditable !== true || this.#isReadOnly) return;
+        if (list?.isEditable !== true || this.#isLocked) return;
         change(list, index);
         onEdit();
       };
@@ -131,52 +148,71 @@ export class FormViewer {
       onRows((list, index) => list.rows.splice(index, 1)),
     );
     form.on('submit', () => listeners.onSubmit());
+    followEvents(this.container, listeners.onSubmit, this.#closing.signal);
     // The reset of form-js would restore its initial data, which is empty here.
     form.reset = () => {
+      if (this.#isLocked) return;
       entries.discard();
       this.#visited.clear();
       onEdit();
     };
     syntaxErrorsOf(this.#filled).forEach(listeners.onInvalidExpression);
-    entries.restore(draft?.data);
-    if (draft !== undefined && entries.hasOutdatedLists(draft.data)) listeners.onOutdatedDraft?.();
+    if (draft !== undefined) {
+      entries.restore(draft);
+      if (entries.hasOutdatedLists(draft.data)) listeners.onOutdatedDraft?.();
+      if ([...entries.changed].some(({ isHidden }) => !isHidden)) listeners.onChangedFields?.();
+    }
     const imported = form.importSchema(this.#schema);
     redraw();
     await imported;
+    listeners.onOpen?.(entries.draft);
   }
 
   setReadOnly(isReadOnly: boolean): void {
     this.#isReadOnly = isReadOnly;
-    this.#form.setProperty('readOnly', isReadOnly);
+    this.#form.setProperty('readOnly', this.#isLocked);
   }
 
   /**
-   * Validates the form, uploads its files and returns the variables to submit.
-   * @throws Error with a message that can be shown to the user
+   * Validates the form, uploads its files and sends its variables. From the validation on, the form is read-only unless the
+   * submission fails, so that it shows what is sent.
+   * @throws the error of `send`, or an Error with a message that can be shown to the user
    */
-  async collect(): Promise<FormSubmission> {
+  async submit<Result>(send: SendForm<Result>): Promise<Result> {
+    const focused = document.activeElement;
     await this.validate();
-    await this.#entries.uploadFiles();
-    const latest = await this.#reload?.();
-    // Validates again, because the upload has changed the file fields and the user may have kept typing meanwhile.
-    await this.validate();
+    this.#setSubmitted(true);
     try {
-      const { variables, keptValues } = sentVariables(this.#filled, latest);
-      const names = Object.keys(JSON.parse(variables) as object);
-      return {
-        variables: new JsonText(variables),
-        ...(latest && {
-          expectedVariables: Object.fromEntries(names.map((name) => [name, digestOf(latest.get(name))])),
-        }),
-        ...(Object.keys(keptValues).length > 0 && { keptValues }),
-      };
+      return await send(await this.#submission());
     } catch (error) {
+      this.#setSubmitted(false);
+      if (focused instanceof HTMLElement && document.activeElement === document.body)
+        focused.focus({ preventScroll: true });
       if (error instanceof HiddenPartSent) throw new Error(texts.form.hasPlaceholder, { cause: error });
-      throw error instanceof OutdatedForm ? new Error(texts.form.outdated) : error;
+      if (!(error instanceof OutdatedForm) && errorReasonOf(messageOf(error))?.kind !== 'CHANGED_SINCE_READ')
+        throw error;
+      await this.#keepAnswers();
+      throw new Error(texts.form.outdated, { cause: error });
     }
   }
 
-  /** The variables that `collect` would give now. Nothing is validated or uploaded. */
+  async #submission(): Promise<FormSubmission> {
+    await this.#entries.uploadFiles();
+    const latest = await this.#reload?.();
+    // Validates again, because the upload has changed the file fields.
+    await this.validate();
+    const { variables, keptValues } = sentVariables(this.#filled, latest);
+    const names = Object.keys(JSON.parse(variables) as object);
+    return {
+      variables: new JsonText(variables),
+      ...(latest && {
+        expectedVariables: Object.fromEntries(names.map((name) => [name, digestOf(latest.get(name))])),
+      }),
+      ...(Object.keys(keptValues).length > 0 && { keptValues }),
+    };
+  }
+
+  /** The variables that `submit` would send now. Nothing is validated or uploaded. */
   pendingVariables(): Data {
     const variables = parseExactly(sentVariables(this.#filled).variables);
     return isData(variables) ? variables : {};
@@ -208,7 +244,27 @@ export class FormViewer {
   }
 
   close(): void {
+    this.#closing.abort();
     this.#form.destroy();
+  }
+
+  get #isLocked(): boolean {
+    return this.#isReadOnly || this.#isSubmitted;
+  }
+
+  #setSubmitted(isSubmitted: boolean): void {
+    this.#isSubmitted = isSubmitted;
+    this.setReadOnly(this.#isReadOnly);
+  }
+
+  /** Saves the person's answers to the fields that somebody else has changed, so that they survive a reload. */
+  async #keepAnswers(): Promise<void> {
+    const latest = await this.#reload?.();
+    if (latest !== undefined)
+      this.#entries.keepAnswersAgainst(new FilledForm(this.#json, latest, browserRuntime(), hasMasks()));
+    this.#redraw();
+    this.#listeners?.onEdit(this.#entries.draft);
+    this.#listeners?.onOutdated?.();
   }
 
   #redraw(): void {

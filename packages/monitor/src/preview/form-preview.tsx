@@ -101,7 +101,8 @@ export function FormPreview({ name, schema, sample, isStartForm = false }: FormP
               content={{ schema, variables }}
               viewer={viewer}
               draft={draft ?? undefined}
-              onEdit={setDraft}
+              // The draft has no fingerprints, because a saved file or sample is no change by somebody else.
+              onEdit={({ data, fileNames }) => setDraft({ data, fileNames })}
               onChange={(form) => setSubmitted(form.pendingVariables())}
               onSubmit={validate}
               onOpenChange={(open) => setOpenVersion(open ? version : undefined)}

@@ -1,29 +1,39 @@
-/** Drafts are the entries that people have not submitted yet. They are kept in the browser, for each person and form (ADR 139). */
+/**
+ * Drafts are the entries that people have not submitted yet. They are kept in the browser, for each person and form (ADR 139). A
+ * draft belongs to the tab that has saved it last, and the form is read-only in the other tabs.
+ */
 import type { UserTask } from '@grevy/api';
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import { isInvalidEntry } from '../forms/form-values.js';
 import type { Draft } from '../forms/form-viewer.js';
-import { isData, valueAt } from '../forms/schema.js';
 import type { PendingKey } from '../server/start-attempts.js';
 import { DRAFT_PREFIX, draftKeys, readStored, store } from '../sign-in/personal-storage.js';
 
 const KEPT_MS = 30 * 24 * 3_600_000;
+
+/** The name under which `sessionStorage` has the fingerprints of the last form without a draft that this tab has opened. */
+const LAST_OPENED = 'grevy-last-opened-form';
 
 interface StoredDraft extends Draft {
   readonly savedMs: number;
 }
 
 export interface DraftState {
-  /** The draft with which the form opens. */
+  /** The stored draft, if the form opens with one. */
   readonly restored: Draft | undefined;
-  /** A counter that increases when the draft is discarded, so that the form reopens. */
+  /** The stored draft, or else an empty one that says what this tab has shown before a reload. */
+  readonly opening: Draft | undefined;
+  /** A counter that increases when the form has to open again. */
   readonly generation: number;
   readonly status: 'untouched' | 'saved' | 'unsaved';
-  /** Whether another tab has changed the draft since this form opened. */
-  readonly isShared: boolean;
+  /** Whether another tab has saved the draft since this form opened. */
+  readonly isTakenOver: boolean;
+  /** Records what the form shows when it opens, so that the next opening can mark what has changed. */
+  readonly noteOpened: (draft: Draft) => void;
   readonly save: (draft: Draft) => void;
   /** Removes the draft after its form was submitted. */
   readonly remove: () => void;
+  /** Opens the form again with the draft that another tab has saved. */
+  readonly takeBack: () => void;
   readonly discard: () => void;
 }
 
@@ -44,43 +54,76 @@ export function useDraft(username: string, formId: string): DraftState {
   const [generation, setGeneration] = useState(0);
   const [status, setStatus] = useState<DraftState['status']>('untouched');
   const restored = useMemo(() => readStored<StoredDraft>(key), [key, generation]);
-  const own = useMemo(() => ({ data: restored?.data }), [restored, generation]);
-  const [isShared, setShared] = useState(false);
+  const opening = useMemo(() => restored ?? lastOpened(key), [key, generation]);
+  const own = useMemo(() => ({ json: JSON.stringify(restored) }), [restored, generation]);
+  const [isTakenOver, setTakenOver] = useState(false);
+  /** Reads the storage, because a tab that the browser has frozen gets no event about a change. */
+  const isOwn = () => {
+    const stored = readStored<StoredDraft>(key);
+    return stored === undefined || JSON.stringify(stored) === own.json;
+  };
   useEffect(() => {
-    const note = (event: StorageEvent) => event.key === key && setShared(event.newValue !== null);
-    addEventListener('storage', note);
-    return () => removeEventListener('storage', note);
-  }, [key]);
-  const remove = () => void store(key, undefined);
+    const check = () => isOwn() || setTakenOver(true);
+    const listening = new AbortController();
+    for (const type of ['storage', 'pageshow']) addEventListener(type, check, { signal: listening.signal });
+    check();
+    return () => listening.abort();
+  }, [own]);
+  const save = (draft: Draft) => {
+    if (!isOwn()) return setTakenOver(true);
+    const saved = { ...draft, savedMs: Date.now() };
+    const isStored = store(key, saved);
+    if (isStored) own.json = JSON.stringify(saved);
+    setLastOpened(null);
+    setStatus(isStored ? 'saved' : 'unsaved');
+  };
+  const reopen = () => {
+    setStatus('untouched');
+    setTakenOver(false);
+    setGeneration(generation + 1);
+  };
   return {
     restored,
+    opening,
     generation,
     status,
-    isShared,
-    save: (draft) => {
-      const data = withChanges(readStored<StoredDraft>(key)?.data ?? own.data, own.data, draft.data);
-      const isStored = store(key, { ...draft, data, savedMs: Date.now() });
-      if (isStored) own.data = draft.data;
-      setStatus(isStored ? 'saved' : 'unsaved');
+    isTakenOver,
+    noteOpened: (draft) => {
+      const stored = readStored<StoredDraft>(key);
+      const contentOf = ({ data, fingerprints }: Draft) => JSON.stringify([data, fingerprints]);
+      if (stored === undefined) setLastOpened({ key, draft });
+      // An unchanged draft is not saved, so that a mere look at the form does not take it from another tab.
+      else if (contentOf(stored) !== contentOf(draft)) save(draft);
     },
-    remove,
+    save,
+    remove: () => {
+      if (isOwn()) store(key, undefined);
+    },
+    takeBack: reopen,
     discard: () => {
-      remove();
-      setStatus('untouched');
-      setShared(false);
-      setGeneration(generation + 1);
+      store(key, undefined);
+      reopen();
     },
   };
 }
 
-/** Applies the changes from `before` to `after` to the stored entries, so that the fields of another tab stay. */
-function withChanges(stored: unknown, before: unknown, after: unknown): unknown {
-  if (JSON.stringify(before) === JSON.stringify(after)) return stored ?? after;
-  if (!isData(stored) || !isData(after) || isInvalidEntry(stored) || isInvalidEntry(after)) return after;
-  const names = Object.keys({ ...stored, ...after });
-  return Object.fromEntries(
-    names.map((name) => [name, withChanges(stored[name], valueAt(before, [name]), after[name])]),
-  );
+interface LastOpened {
+  readonly key: string;
+  /** A draft without entries. */
+  readonly draft: Draft;
+}
+
+function lastOpened(key: string): Draft | undefined {
+  const last = JSON.parse(sessionStorage.getItem(LAST_OPENED) ?? 'null') as LastOpened | null;
+  return last?.key === key ? last.draft : undefined;
+}
+
+function setLastOpened(last: LastOpened | null): void {
+  try {
+    sessionStorage.setItem(LAST_OPENED, JSON.stringify(last));
+  } catch {
+    // The storage is full, so the form opens after a reload as if for the first time.
+  }
 }
 
 /**

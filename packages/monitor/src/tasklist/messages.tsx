@@ -42,9 +42,18 @@ export function DraftsLeft({ tasks, username }: { tasks: readonly UserTask[]; us
   ) : null;
 }
 
-export function DraftMessage({ draft: { restored, status, isShared, discard } }: { draft: DraftState }) {
+export function DraftMessage({ draft }: { draft: DraftState }) {
+  const { restored, status, isTakenOver, takeBack, discard } = draft;
+  if (isTakenOver)
+    return (
+      <Message isWarning>
+        <p>{texts.task.draftTakenOver}</p>
+        <button type="button" onClick={takeBack}>
+          {texts.task.continueHere}
+        </button>
+      </Message>
+    );
   if (status === 'unsaved') return <Message isWarning>{texts.task.draftNotSaved}</Message>;
-  if (isShared) return <Message isWarning>{texts.task.draftShared}</Message>;
   if (restored === undefined) return null;
   const { fileNames } = restored;
   return (

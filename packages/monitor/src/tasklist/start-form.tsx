@@ -3,8 +3,10 @@ import type { StartableProcess } from '@grevy/api';
 import { useRef, useState } from 'preact/hooks';
 import { errorReasonOf } from '@grevy/protocol/error-reason';
 import { startFormOf } from '../forms/form-content.js';
-import { collectFrom, FormView } from '../forms/form-view.js';
-import type { FormViewer } from '../forms/form-viewer.js';
+import { FormView, submitForm } from '../forms/form-view.js';
+import type { FormSubmission, FormViewer } from '../forms/form-viewer.js';
+import { tell } from '../parts/stage.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { WriteButton } from '../parts/write-button.js';
 import { Rejection } from '../server/request.js';
 import { startInstance } from '../server/start-attempts.js';
@@ -26,25 +28,29 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
   const { value, rejection } = useQuery('form', async () => ({ form: await startFormOf(process) }), never);
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
-  const isReady = value !== undefined && (value.form === undefined || isFormOpen);
   const formId = `start ${tenantId} ${processDefinitionId}`;
   const draft = useDraft(person.username, formId);
+  const isReady = value !== undefined && (value.form === undefined || isFormOpen) && !draft.isTakenOver;
+  const isMounted = useIsMounted();
   const pendingKey = usePendingKey(person.username, formId);
   const isSending = useRef(false);
   const [isPending, setPending] = useState(false);
   const [problem, setProblem] = useState<string>();
   const start = async () => {
-    if (isSending.current) return;
+    if (isSending.current || !isReady) return;
     isSending.current = true;
     setPending(true);
     setProblem(undefined);
     try {
-      const variables = value?.form === undefined ? {} : (await collectFrom(viewer)).variables;
-      const body = { processDefinitionKey, tenantId, variables };
-      const processInstanceKey = await startInstance(body, pendingKey);
+      const send = ({ variables }: FormSubmission) =>
+        startInstance({ processDefinitionKey, tenantId, variables }, pendingKey);
+      const processInstanceKey = await (value.form === undefined
+        ? send({ variables: {} })
+        : submitForm(viewer, send));
       draft.remove();
-      await showStarted(processInstanceKey, processNameOf(process), person);
+      await showStarted(processInstanceKey, processNameOf(process), person, isMounted);
     } catch (error) {
+      if (!isMounted()) return tell({ text: `${processNameOf(process)}: ${formatStartProblem(error)}` });
       isSending.current = false;
       setPending(false);
       setProblem(formatStartProblem(error));
@@ -91,6 +97,7 @@ export function StartForm({ process, person }: { process: StartableProcess; pers
           viewer={viewer}
           onOpenChange={setFormOpen}
           draft={draft.restored}
+          isReadOnly={draft.isTakenOver}
           onEdit={draft.save}
           onSubmit={() => void start()}
         />

@@ -28,10 +28,11 @@ interface FactsProps {
 }
 
 /** Shows a task's facts in an inbox row. It omits default values, such as normal priority or having no assignee. */
-export function RowFacts({ task, username }: FactsProps) {
+export function RowFacts({ task, isSuspended, username }: FactsProps & Pick<InboxItem, 'isSuspended'>) {
   const { assignee, dueDate, creationDate } = task;
   return (
     <span class="task-facts">
+      {isSuspended && <b>{texts.task.suspended}</b>}
       <Urgency task={task} />
       {dueDate === null && !hasEnded(task) && <Day date={creationDate} format={texts.task.created} />}
       {assignee !== null && (

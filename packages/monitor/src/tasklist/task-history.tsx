@@ -64,7 +64,8 @@ function NewNote({ task, username }: { task: UserTask; username: string }) {
     try {
       await addNote(task, username, text.trim(), name);
       setName(newNoteName());
-      setText('');
+      // What the user has typed since stays, as the beginning of the next note.
+      setText((typed) => (typed.startsWith(text) ? typed.slice(text.length) : typed));
     } catch (error) {
       setProblem(formatProblem(error));
     } finally {

@@ -31,7 +31,8 @@ export function TaskList({ items, username, openKey, whenEmpty, children }: Task
   const user = useContext(CurrentUser);
   // A task can be selected if the user may perform any action on it. Checking `mayClaim` is enough, because every permission to
   // change a task also allows claiming it.
-  const isSelectable = ({ task }: InboxItem) => !hasEnded(task) && mayClaim(user, task);
+  const isSelectable = ({ task, isSuspended }: InboxItem) =>
+    !hasEnded(task) && !isSuspended && mayClaim(user, task);
   const selectable = items.filter(isSelectable);
   const selected = selectable.filter((item) => selectedKeys.has(keyOf(item))).map(({ task }) => task);
   const toggle = (key: string) => {
@@ -93,7 +94,7 @@ function Row({ item, username }: { item: InboxItem; username: string }) {
     <>
       <b class="cut">{main}</b>
       <span class="cut">{below}</span>
-      <RowFacts task={item.task} username={username} />
+      <RowFacts {...item} username={username} />
     </>
   );
 }

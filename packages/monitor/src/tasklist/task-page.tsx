@@ -2,15 +2,16 @@
  * The page for one user task. It shows which business case the task belongs to, the instructions, the form, and the button that
  * completes the task.
  */
-import type { InboxItem, UserTask } from '@grevy/api';
-import { useContext, useEffect, useRef, useState } from 'preact/hooks';
+import type { InboxItem } from '@grevy/api';
+import { useContext, useRef, useState } from 'preact/hooks';
 import { Diagram } from '../diagram/diagram.js';
 import { type Model, modelOf } from '../diagram/model.js';
 import { contentOf } from '../forms/form-content.js';
-import { collectFrom, FormView } from '../forms/form-view.js';
+import { FormView, submitForm } from '../forms/form-view.js';
 import type { FormViewer } from '../forms/form-viewer.js';
 import { Loading } from '../parts/loading.js';
 import { tell } from '../parts/stage.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { CanWrite, WriteButton } from '../parts/write-button.js';
 import { useNames } from '../people/names.js';
 import { get } from '../server/request.js';
@@ -62,11 +63,17 @@ interface TaskProps extends Omit<TaskPageProps, 'taskKey'> {
 }
 
 function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
-  const { task } = item;
+  const { task, isSuspended } = item;
   const user = useContext(CurrentUser);
   const needs = needsToComplete(user, task);
   const missingPermission = missingPermissionOf(user, needs);
-  const { value: content, rejection, reload } = useQuery('content', () => contentOf(task), never);
+  const draft = useDraft(username, formIdOf(task));
+  // The variables are loaded again with each draft, because another tab may have made its draft for newer ones.
+  const {
+    value: content,
+    rejection,
+    reload,
+  } = useQuery(`content ${draft.generation}`, () => contentOf(task), never);
   const { value: model, rejection: modelRejection } = useQuery(
     task.processDefinitionKey,
     () => modelOf(task.processDefinitionKey),
@@ -74,17 +81,18 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   );
   const viewer = useRef<FormViewer>(null);
   const [isFormOpen, setFormOpen] = useState(false);
-  const draft = useDraft(username, formIdOf(task));
   const canWrite = useContext(CanWrite);
-  const isShown = useRef(true);
-  useEffect(() => () => void (isShown.current = false), []);
+  const isMounted = useIsMounted();
+  // The user may have opened another task while a completion or a reassignment was pending.
+  const finish = () => {
+    if (isMounted()) onFinished();
+  };
   const completion = useCompletion(task, username, mayClaim(user, task), () => {
     draft.remove();
     const text = texts.task.completed(nameOf(task));
     tell({ text });
     void offerNextTask(task.rootProcessInstanceKey ?? task.processInstanceKey, username, text);
-    // The user may have opened another task while the completion was pending.
-    if (isShown.current) onFinished();
+    finish();
   });
   const isOpen = !hasEnded(task) && !isWithdrawn;
   // If the task was already completed when the page opened, the form shows the submitted values and not the user's draft.
@@ -93,12 +101,12 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   const isChecked = completion.isPending || task.state === 'COMPLETING';
   const isReady = content !== undefined && (content.form === undefined || isFormOpen);
   const isEditable = isOpen && (isOthers || missingPermission === undefined);
-  const canComplete = isEditable && canWrite && !isOthers && !isChecked && isReady;
+  const canChange = isEditable && canWrite && !isSuspended;
+  const canComplete = canChange && !isOthers && !isChecked && isReady && !draft.isTakenOver;
+  const isLocked = !isEditable || draft.isTakenOver || completion.isUndecided || task.state === 'COMPLETING';
   const submit = () => {
     if (canComplete)
-      void completion.submit(() =>
-        content?.form ? collectFrom(viewer) : Promise.resolve({ variables: {} }),
-      );
+      void completion.submit((send) => (content?.form ? submitForm(viewer, send) : send({ variables: {} })));
   };
   const instructions = model?.elements.get(task.elementId)?.documentation ?? '';
   const [title, subtitle] = linesOf(item);
@@ -111,7 +119,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
         <>
           <p class="case">{subtitle}</p>
           <TaskFacts task={task} username={username} />
-          {isOpen && <TaskActions tasks={[task]} username={username} onReassigned={onFinished} />}
+          {isOpen && !isSuspended && <TaskActions tasks={[task]} username={username} onReassigned={finish} />}
         </>
       }
       button={
@@ -131,7 +139,7 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
     >
       {!completion.isPending && (
         <StateMessage
-          task={task}
+          item={item}
           username={username}
           isWithdrawn={isWithdrawn}
           hasInput={draft.status !== 'untouched'}
@@ -155,11 +163,11 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
           content={content.form}
           viewer={viewer}
           onOpenChange={setFormOpen}
-          draft={showsDraft ? draft.restored : undefined}
-          isReadOnly={!isEditable}
+          {...(showsDraft && { draft: draft.opening, onOpen: draft.noteOpened })}
+          isReadOnly={isLocked}
           onEdit={(edited) => {
             draft.save(edited);
-            if (isEditable && canWrite) completion.onEdit();
+            if (canChange) completion.onEdit();
           }}
           onSubmit={submit}
         />
@@ -181,12 +189,11 @@ function Task({ item, isWithdrawn, username, onFinished }: TaskProps) {
   );
 }
 
-interface StateMessageProps extends Pick<TaskProps, 'username' | 'isWithdrawn'> {
-  readonly task: UserTask;
+interface StateMessageProps extends Pick<TaskProps, 'item' | 'username' | 'isWithdrawn'> {
   readonly hasInput: boolean;
 }
 
-function StateMessage({ task, username, isWithdrawn, hasInput }: StateMessageProps) {
+function StateMessage({ item: { task, isSuspended }, username, isWithdrawn, hasInput }: StateMessageProps) {
   const { assignee, state } = task;
   const user = useContext(CurrentUser);
   const names = useNames();
@@ -196,6 +203,7 @@ function StateMessage({ task, username, isWithdrawn, hasInput }: StateMessagePro
     const text = state === 'COMPLETED' ? texts.task.isCompleted : texts.task.isCanceled;
     return <Message isWarning={hasInput}>{text + kept}</Message>;
   }
+  if (isSuspended) return <Message isWarning>{texts.task.isSuspended}</Message>;
   if (assignee === null || assignee === username) return null;
   const claimAnyway = () =>
     assign(task, username).catch((error: unknown) => tell({ text: formatProblem(error) }));

@@ -1,13 +1,15 @@
 /** The hook that claims a task when the user first edits its form, and completes the task. */
 import type { UserTask } from '@grevy/api';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { FormSubmission } from '../forms/form-viewer.js';
+import type { SendForm } from '../forms/form-viewer.js';
+import { tell } from '../parts/stage.js';
+import { useIsMounted } from '../parts/use-is-mounted.js';
 import { get, Rejection, Unreachable } from '../server/request.js';
 import { useQuery } from '../server/use-query.js';
 import { texts } from '../texts/texts.js';
 import { claim, complete } from './commands.js';
 import { formatProblem } from './problems.js';
-import { hasEnded } from './task-facts.js';
+import { hasEnded, nameOf } from './task-facts.js';
 
 /** The HTTP statuses with which a gateway or proxy leaves open whether the request was executed. */
 const UNDECIDED_STATUSES: ReadonlySet<number> = new Set([502, 503, 504]);
@@ -15,10 +17,13 @@ const UNDECIDED_STATUSES: ReadonlySet<number> = new Set([502, 503, 504]);
 export interface Completion {
   /** Whether the completion is in progress and its outcome is not known yet. */
   readonly isPending: boolean;
+  /** Whether the completion was sent, and its response has left the outcome open. */
+  readonly isUndecided: boolean;
   readonly problem: string | undefined;
   /** Claims the task at the first change of its form. */
   readonly onEdit: () => void;
-  readonly submit: (collect: () => Promise<FormSubmission>) => Promise<void>;
+  /** Completes the task. `submitWith` has to pass the form's variables to the function that it gets. */
+  readonly submit: (submitWith: (send: SendForm<void>) => Promise<void>) => Promise<void>;
 }
 
 /**
@@ -40,6 +45,7 @@ export function useCompletion(
   /** The claim that was sent at the first edit. It resolves with whether the server accepted it. */
   const claimed = useRef<Promise<boolean> | undefined>(undefined);
   const isSending = useRef(false);
+  const isMounted = useIsMounted();
   const latest = useRef({ task, onCompleted });
   latest.current = { task, onCompleted };
 
@@ -74,11 +80,12 @@ export function useCompletion(
 
   const report = (error: unknown) => {
     const text = formatProblem(error);
-    if (text === texts.problems.changed) return setProblem(texts.form.outdated);
+    // The form itself says that it is outdated, and offers to show the changes.
+    if (text === texts.form.outdated) return;
     setProblem(text === texts.problems.taken && latest.current.task.assignee !== null ? undefined : text);
   };
 
-  const submit = async (collect: () => Promise<FormSubmission>) => {
+  const submit: Completion['submit'] = async (submitWith) => {
     if (isSending.current) return;
     isSending.current = true;
     setPhase('sending');
@@ -86,13 +93,15 @@ export function useCompletion(
     setProblem(undefined);
     let isSent = false;
     try {
-      const submission = await collect();
-      const isMine = (await claimed.current) ?? latest.current.task.assignee === username;
-      if (!isMine && claimsFirst) await claim(task, username);
-      isSent = true;
-      await complete(task, submission);
+      await submitWith(async (submission) => {
+        const isMine = (await claimed.current) ?? latest.current.task.assignee === username;
+        if (!isMine && claimsFirst) await claim(task, username);
+        isSent = true;
+        await complete(task, submission);
+      });
       latest.current.onCompleted();
     } catch (error) {
+      if (!isMounted()) return tell({ text: `${nameOf(task)}: ${formatProblem(error)}` });
       const isUndecided =
         isSent &&
         (error instanceof Unreachable ||
@@ -107,6 +116,7 @@ export function useCompletion(
 
   return {
     isPending: phase !== 'idle',
+    isUndecided: phase === 'watching',
     problem,
     onEdit: () => {
       if (task.assignee === null && claimsFirst)

@@ -124,7 +124,14 @@ export const GERMAN: Texts = {
     hasPlaceholder:
       'Eine Eingabe enthält „(hidden)“. Das steht für einen verborgenen Wert und kann nicht gespeichert werden.',
     outdated:
-      'Die Daten dieser Aufgabe haben sich inzwischen geändert. Laden Sie die Seite neu und prüfen Sie Ihre Eingaben.',
+      'Die Daten dieser Aufgabe haben sich inzwischen geändert, deshalb wurde sie nicht abgeschlossen.',
+    changed: {
+      show: 'Änderungen anzeigen',
+      fields: 'Jemand anderes hat die hervorgehobenen Felder geändert.',
+      field: 'Von jemand anderem geändert.',
+      covered: (value) => `Jemand anderes hat „${value}“ eingegeben. Ihr Wert wird diesen ersetzen.`,
+      accept: 'Diesen Wert übernehmen',
+    },
     outdatedDraft:
       'Ihre Eingaben in einer Liste fehlen, weil sich deren Zeilen geändert haben können. Geben Sie sie erneut ein.',
     notOpen: 'Das Formular ist nicht geöffnet, deshalb wurde nichts gesendet.',
@@ -283,14 +290,18 @@ export const GERMAN: Texts = {
     continueWith: (name) => `Weiter mit: ${name}`,
     isCompleted: 'Diese Aufgabe ist abgeschlossen.',
     isCanceled: 'Diese Aufgabe wurde abgebrochen. Es ist nichts mehr zu tun.',
+    suspended: 'Angehalten',
+    isSuspended:
+      'Dieser Vorgang ist angehalten. Sie können die Aufgabe abschließen, sobald er fortgesetzt wird.',
     isTaken: (name) => `${name} hat diese Aufgabe.`,
     isWithdrawn: 'Sie haben keinen Zugriff mehr auf diese Aufgabe.',
     readOnly: 'Sie können diese Aufgabe lesen, dürfen sie aber nicht abschließen.',
     inputKept: 'Ihre Eingaben sind noch da.',
     draftRestored: 'Ihr Entwurf wurde wiederhergestellt.',
     chooseFilesAgain: (names) => `Wählen Sie diese Dateien erneut aus: ${names}.`,
-    draftShared:
-      'Sie haben dieses Formular auch in einem anderen Tab bearbeitet. Laden Sie die Seite neu, um die Eingaben aus beiden zu sehen. Für jedes Feld gilt die letzte Eingabe.',
+    draftTakenOver:
+      'Sie haben dieses Formular in einem anderen Tab weiter bearbeitet. Dort stehen Ihre neuesten Eingaben.',
+    continueHere: 'Hier fortfahren',
     discardDraft: 'Entwurf verwerfen',
     draftNotSaved:
       'Dieser Browser kann Ihren Entwurf nicht speichern. Lassen Sie die Seite bis zum Abschluss offen.',

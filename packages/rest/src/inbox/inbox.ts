@@ -1,7 +1,7 @@
 /** Reads an inbox. It consists of ordinary searches, so tenants, masking and the merging of brokers apply as they do there. */
 import type { Filter, Inbox, InboxCount, InboxRequest, InboxView } from '@grevy/api';
 import { MAX_INBOX_COUNT } from '../limits.js';
-import { type Search, type SearchCases, textFilter, withCases } from './cases.js';
+import { type Search, type SearchCases, type TaskWithCase, textFilter, withCases } from './cases.js';
 import { indexedOrderOf, tasksInOrder } from './order.js';
 import { conditionsOf, viewFilters } from './views.js';
 import { allOf } from '../conditions.js';
@@ -11,7 +11,7 @@ export async function readInbox(
   now: string,
   search: Search,
   searchCases: SearchCases,
-): Promise<Inbox> {
+): Promise<Omit<Inbox, 'items'> & { readonly items: readonly TaskWithCase[] }> {
   const { view, from, limit, searchDepth: maxSearched } = request;
   const views = viewFilters(request, now);
   const count = async (counted: InboxView, filter = views[counted]): Promise<InboxCount> => {

@@ -10,6 +10,7 @@ import { drawnOptionsOf, hasOptions } from '../drawn-values.js';
 import { type FormEntries, isPicker } from '../form-entries.js';
 import { formatBrokenRule } from '../form-texts.js';
 import type { NamedPerson } from '../named-people.js';
+import { ChangedField } from './changed-field.js';
 import { FieldFrame, type FieldProps } from './field.js';
 
 interface Settings {
@@ -57,9 +58,18 @@ export function boundField(Inner: Field, host: FieldHost): Field {
     const hasErrors = bound.errors.length > 0;
     // form-js cannot show validation errors for computed fields and lists, so a separate notice shows them.
     if (filled.isComputed) return hasErrors && <Notice {...bound} label={filled.path.join('.')} />;
-    if (filled.isList && (hasErrors || filled.value instanceof Masked))
-      return <Notice {...bound} label={props.field.label} />;
-    return <Inner {...bound} />;
+    const isNotice = filled.isList && (hasErrors || filled.value instanceof Masked);
+    const drawn = isNotice ? <Notice {...bound} label={props.field.label} /> : <Inner {...bound} />;
+    if (!host.entries.changed.has(filled)) return drawn;
+    const accept = () => {
+      host.entries.discard([filled]);
+      host.onEdit();
+    };
+    return (
+      <ChangedField field={filled} onAccept={bound.readonly || bound.disabled ? undefined : accept}>
+        {drawn}
+      </ChangedField>
+    );
   }
   BoundField.config = Inner.config;
   return BoundField;

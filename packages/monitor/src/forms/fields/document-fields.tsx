@@ -63,15 +63,21 @@ export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
   const key = String(props.value);
   const files = registry.getFiles(key);
   const isLocked = props.readonly || props.disabled;
-  const remove = (file: File) => {
-    registry.setFiles(
-      key,
-      files.filter((each) => each !== file),
-    );
+  const setFiles = (changed: readonly File[]) => {
+    registry.setFiles(key, changed);
     props.onChange({ value: key });
   };
+  // form-js would replace all files by the chosen ones, and remove them all if the person closes the dialog without a choice.
+  const onChoose = (event: Event) => {
+    event.stopPropagation();
+    const input = event.target;
+    if (!(input instanceof HTMLInputElement) || !input.files?.length) return;
+    const chosen = [...input.files];
+    const isKept = (file: File) => input.multiple && !chosen.some((each) => isSameFile(each, file));
+    setFiles([...files.filter(isKept), ...chosen]);
+  };
   return (
-    <div class={isLocked ? 'form-files locked' : 'form-files'}>
+    <div class={isLocked ? 'form-files locked' : 'form-files'} onChangeCapture={onChoose}>
       <FilePicker {...props} />
       {files.map((file, index) => {
         const document = expectedReferenceOf(file);
@@ -79,7 +85,7 @@ export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
           <button
             type="button"
             aria-label={texts.documents.removeOne(file.name)}
-            onClick={() => remove(file)}
+            onClick={() => setFiles(files.filter((each) => each !== file))}
           >
             {texts.documents.remove}
           </button>
@@ -98,6 +104,10 @@ export function FilePickerField(props: Parameters<typeof FilePicker>[0]) {
 }
 
 FilePickerField.config = FilePicker.config;
+
+function isSameFile(one: File, other: File): boolean {
+  return one.name === other.name && one.size === other.size && one.lastModified === other.lastModified;
+}
 
 /** A link to a file that is not uploaded yet. Its type is neutral, so that a browser never runs it as a page of this origin. */
 function ChosenFile({ file }: { file: File }) {

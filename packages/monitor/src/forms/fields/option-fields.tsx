@@ -1,6 +1,6 @@
 /**
  * Wraps the select and the tag list of form-js to show an error if the user types a text and leaves without choosing an option.
- * form-js would silently discard the text.
+ * form-js would silently discard the text. It also lets the keyboard clear a select that has no search.
  */
 import { Select, Taglist } from '@bpmn-io/form-js-viewer';
 import type { ComponentChild } from 'preact';
@@ -23,15 +23,21 @@ function reportingTypedText(Options: OptionField): OptionField {
   function Field(props: OptionProps) {
     const { field, value, onChange } = props;
     const isTagList = field.type === 'taglist';
+    const isPlain = !isTagList && field.searchable !== true;
     const chosen = isInvalidEntry(value) ? value.chosen : value;
     /** Whether the input holds text that the user has typed, rather than the label of the chosen option. */
     const isTyped = useRef(false);
     const reject = (text: string, problem: string) =>
       onChange({ value: { ...invalidEntry([text], problem), chosen } });
     const onInput = () => {
-      if (!isTagList && field.searchable !== true) return reject('', texts.form.entry.noTyping);
+      if (isPlain) return reject('', texts.form.entry.noTyping);
       isTyped.current = true;
       if (isInvalidEntry(value)) onChange({ value: chosen });
+    };
+    const onKeyDown = (event: KeyboardEvent) => {
+      if (!isPlain || (event.key !== 'Backspace' && event.key !== 'Delete')) return;
+      event.preventDefault();
+      onChange({ value: isInvalidEntry(value) ? chosen : null });
     };
     const onLeave = ({ target }: FocusEvent) => {
       if (!isTyped.current || !(target instanceof HTMLInputElement)) return;
@@ -46,7 +52,7 @@ function reportingTypedText(Options: OptionField): OptionField {
       onChange(update);
     };
     return (
-      <div class="form-options" onInput={onInput} onBlurCapture={onLeave}>
+      <div class="form-options" onInput={onInput} onKeyDown={onKeyDown} onBlurCapture={onLeave}>
         <Options {...props} value={chosen} errors={errorsOf(props)} onChange={onChoose} />
         {isInvalidEntry(value) && !props.readonly && (
           <button type="button" class="form-discard" onClick={() => onChange({ value: chosen })}>

@@ -15,11 +15,13 @@ const NO_BREAK_SPACE = '\u00a0';
 /**
  * Tells the user that the instance has started, and opens its first task or its request page. It never rejects: a query may fail,
  * for example during a failover, but the instance has started anyway.
+ * @param isAtForm whether the user is still at the start form. Somebody who has moved on gets a link instead.
  */
 export async function showStarted(
   processInstanceKey: string,
   processName: string,
   person: Person,
+  isAtForm: () => boolean,
 ): Promise<void> {
   rememberRequest(person, processInstanceKey);
   // The new instance can be queried at once, without a delay or a retry, because a query sees the effects of the client's earlier
@@ -30,8 +32,11 @@ export async function showStarted(
   ]);
   const reference = groupsOfDigits(processInstanceKey).join(NO_BREAK_SPACE);
   const text = texts.start.started(request?.caseName ?? processName, reference);
-  tell({ text });
-  if (task === undefined) void offerNextTask(processInstanceKey, person.username, text);
-  if (task !== undefined) go(`${TASKLIST}/${task.userTaskKey}`);
-  else go(request === undefined ? REQUESTS : `${REQUESTS}/${processInstanceKey}`);
+  const toRequest = request === undefined ? REQUESTS : `${REQUESTS}/${processInstanceKey}`;
+  const isWaiting = isAtForm();
+  if (isWaiting) {
+    tell({ text });
+    go(task === undefined ? toRequest : `${TASKLIST}/${task.userTaskKey}`);
+  } else tell({ text, link: { to: toRequest, text: texts.requests.title } });
+  if (task === undefined || !isWaiting) void offerNextTask(processInstanceKey, person.username, text);
 }

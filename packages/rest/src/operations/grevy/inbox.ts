@@ -9,6 +9,7 @@ import { jsonBody } from '../../http/request-body.js';
 import { caseNameOf } from '../../inbox/case-name.js';
 import type { Search } from '../../inbox/cases.js';
 import { readInbox } from '../../inbox/inbox.js';
+import { suspendedAmong } from '../../inbox/suspended-tasks.js';
 import { workloadOf } from '../../inbox/workload.js';
 import { MAX_INBOX_ITEMS } from '../../limits.js';
 import { operation } from '../../operation.js';
@@ -38,9 +39,14 @@ export const INBOX_OPERATIONS = [
         throw invalidArgument(`The value for from is '${body.from}' but must not be negative.`);
       const request = { ...body, searchDepth: searchDepthOf(query) };
       const readModel = await call.readModel();
-      return readInbox(request, nowOf(call), await searchOf(call), (cases) =>
+      const { items, ...rest } = await readInbox(request, nowOf(call), await searchOf(call), (cases) =>
         readModel.ask('cases', cases, call.access),
       );
+      const isSuspended = await suspendedAmong(
+        items.map(({ task }) => task),
+        await searchOf(call.withAllPermissions()),
+      );
+      return { items: items.map((item) => ({ ...item, isSuspended: isSuspended(item.task) })), ...rest };
     },
   }),
   operation({
@@ -52,7 +58,9 @@ export const INBOX_OPERATIONS = [
     isShared: true,
     handle: async ({ path: { userTaskKey } }, call) => {
       const task = await entity('user-tasks', userTaskKey, call);
-      return { task, caseName: await caseNameOf(task, await call.readModel(), call.access) };
+      const caseName = await caseNameOf(task, await call.readModel(), call.access);
+      const isSuspended = await suspendedAmong([task], await searchOf(call.withAllPermissions()));
+      return { task, caseName, isSuspended: isSuspended(task) };
     },
   }),
   operation({
