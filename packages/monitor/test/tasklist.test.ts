@@ -435,5 +435,5 @@ it.each([
 
 it('accepts no new password while its minimum length is unknown', async () => {
   serve(() => rejected(503));
-  expect((await renderHook(usePasswordProblem, 'abc')).current).toBe(texts.signIn.problems.unreachable);
+  expect((await renderHook(usePasswordProblem, 'abc')).current).toBe(texts.signIn.problems.unavailable);
 });
