@@ -125,7 +125,8 @@ export class Load {
   }
 
   async #handle(job) {
-    await this.#call(() => this.api.complete(job, `{"${job.elementId}Done":true}`));
+    const result = this.model.resultOf?.() ?? `{"${job.elementId}Done":true}`;
+    await this.#call(() => this.api.complete(job, result));
     if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));
     if (job.elementId !== LAST_TASK) return;
     this.#timeout.refresh();

@@ -1,6 +1,6 @@
 // The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
 import { randomUUID } from 'node:crypto';
-import { halfAKilobyte, randomAmount, randomCustomer, randomNote } from '../harness/random-values.mjs';
+import { halfAKilobyte, randomAmount, randomCustomer, randomFields, randomNote, randomOrder } from '../harness/random-values.mjs';
 
 export const JOB_TYPE = 'work';
 /** An instance has ended when the job of this task is completed. */
@@ -26,13 +26,13 @@ const definitions = (content) => `<?xml version="1.0" encoding="UTF-8"?>
 ${content}
 </bpmn:definitions>`;
 
-const ONE_TASK = definitions(`<bpmn:process id="one-task" isExecutable="true">
+const oneTask = (id) => definitions(`<bpmn:process id="${id}" isExecutable="true">
   <bpmn:startEvent id="start"/>${task(LAST_TASK)}<bpmn:endEvent id="end"/>
   ${flows('start', LAST_TASK, 'end')}
 </bpmn:process>`);
 
 const FIVE_TASK_IDS = ['check', 'reserve', 'pack', 'ship', LAST_TASK];
-const FIVE_TASKS = definitions(`<bpmn:process id="five-tasks" isExecutable="true">
+const fiveTasks = (id) => definitions(`<bpmn:process id="${id}" isExecutable="true">
   <bpmn:startEvent id="start"/>${FIVE_TASK_IDS.map(task).join('\n')}<bpmn:endEvent id="end"/>
   ${flows('start', ...FIVE_TASK_IDS, 'end')}
 </bpmn:process>`);
@@ -90,6 +90,27 @@ function orderOf() {
   return `${JSON.stringify(order).slice(0, -1)},"items":[${JSON.stringify(itemOf(randomUUID(), 0))},${LATER_ITEMS}}`;
 }
 
+/** Twelve variables, whose names no other start has. */
+const otherNames = () =>
+  JSON.stringify(Object.fromEntries(Object.values(randomFields(12)).map((word) => [`v${word}`, word])));
+
+const LARGE_TEXT = Array.from({ length: 230 }, randomNote).join(' ');
+
+/** A model that shows the cost of one shape of variables. `resultOf` gives the JSON with which each job is completed. */
+function shape(id, modelOf, roundInstances, variablesOf, resultOf) {
+  const counts = { warmUpInstances: 3 * roundInstances, roundInstances, singleInstances: 500 };
+  return { [id]: { resources: { [`${id}.bpmn`]: modelOf(id) }, variablesOf, resultOf, ...counts } };
+}
+
+/** These models run only if MODELS names them. */
+export const SHAPES = {
+  ...shape('thirteen-variables', oneTask, 8_000, randomOrder),
+  ...shape('large-variable', oneTask, 1_000, () => `{"text":"${randomUUID()} ${LARGE_TEXT}"}`),
+  ...shape('many-variables', oneTask, 300, () => JSON.stringify(randomFields(500))),
+  ...shape('other-names', oneTask, 4_000, otherNames),
+  ...shape('overwritten', fiveTasks, 1_000, randomOrder, randomOrder),
+};
+
 /**
  * By the ID of the process. `variablesOf` gives the JSON of a new instance, with random values. A warm-up has a fixed
  * number of instances, because V8 compiles by the number of calls: a cluster needs about 24,000 with one task.
@@ -97,14 +118,14 @@ function orderOf() {
  */
 export const MODELS = {
   'one-task': {
-    resources: { 'one-task.bpmn': ONE_TASK },
+    resources: { 'one-task.bpmn': oneTask('one-task') },
     variablesOf: halfAKilobyte,
     warmUpInstances: 24_000,
     roundInstances: 8_000,
     singleInstances: 2_500,
   },
   'five-tasks': {
-    resources: { 'five-tasks.bpmn': FIVE_TASKS },
+    resources: { 'five-tasks.bpmn': fiveTasks('five-tasks') },
     variablesOf: orderOf,
     warmUpInstances: 4_000,
     roundInstances: 1_500,
@@ -117,4 +138,5 @@ export const MODELS = {
     roundInstances: 1_500,
     singleInstances: 500,
   },
+  ...SHAPES,
 };

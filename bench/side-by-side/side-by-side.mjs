@@ -10,7 +10,7 @@ import { delayedPort } from './delayed-link.mjs';
 import { highestRate } from './highest-rate.mjs';
 import { Load } from './load.mjs';
 import { isInNamespace, runAgainInNamespace } from './loopback-only.mjs';
-import { MODELS } from './models.mjs';
+import { MODELS, SHAPES } from './models.mjs';
 import { DEFAULT_PRODUCTS, NANO_BPM, productNamed } from './products.mjs';
 import { PROFILE } from './profile.mjs';
 import { report, titleOf } from './report.mjs';
@@ -36,6 +36,9 @@ const IDLE_SECONDS = Number(process.env.IDLE_SECONDS ?? 20);
 /** The partitions of a new cluster whose memory is measured; 0 leaves that out. */
 const NEW_CLUSTER_PARTITIONS = Number(process.env.NEW_CLUSTER_PARTITIONS ?? 0);
 
+/** Further environment variables of the servers as a JSON object, for example to switch an exporter on. */
+const SERVER_VARIABLES = JSON.parse(process.env.SERVER_VARIABLES ?? '{}');
+
 function chosen(variable, names, defaults = names) {
   const some = process.env[variable]?.split(',').filter(Boolean) ?? defaults;
   const unknown = some.find((name) => !names.includes(name));
@@ -50,7 +53,7 @@ function chosen(variable, names, defaults = names) {
  */
 function chosenScenarios() {
   const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS), ['rest', 'grpc']);
-  const models = chosen('MODELS', Object.keys(MODELS));
+  const models = chosen('MODELS', Object.keys(MODELS), Object.keys(MODELS).filter((id) => !(id in SHAPES)));
   const alone = transports.flatMap((transport) => models.map((model) => ({ transport, model, brokers: 1 })));
   const clusters = chosen('CLUSTER_TRANSPORTS', Object.keys(TRANSPORTS), transports.slice(-1)).flatMap(
     (transport) => models.map((model) => ({ transport, model, brokers: 3 })),
@@ -86,7 +89,7 @@ class Contender {
   /** Starts a fresh server and runs its first instance. */
   async start() {
     const { brokers, partitions, transport, model } = this.scenario;
-    this.server = await this.product.start(brokers, {}, partitions);
+    this.server = await this.product.start(brokers, SERVER_VARIABLES, partitions);
     await this.server.whenListening();
     const restPort = await delayedPort(this.server.restPort, PROFILE.roundTripMs);
     const grpcPort = await delayedPort(this.server.grpcPort, PROFILE.roundTripMs);

@@ -2,10 +2,10 @@
 import * as fc from 'fast-check';
 import { propertyTest } from '@grevy/test-support/cases/quick-and-long';
 import { expect, test } from 'vitest';
+import { DecodeError } from '../src/codec/decode-error.js';
 import {
   type AnyRecord,
   BatchWriter,
-  DecodeError,
   decodeRecords,
   decodeStoredRecords,
   documentFromEntries,

@@ -5,13 +5,14 @@
  */
 import { decodeStoredRecords, isDocumentCreated, JsonDemand, LATEST_RECORD_FORMAT, recordToJsonIn, StoredRecords } from '@grevy/protocol';
 import { withoutDocuments } from '@grevy/test-support/engine/without-documents';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore, repeatScenario } from '../src/explorer/exploration.js';
 import type { CreateOracle } from '../src/explorer/oracle.js';
 import { errorsOracle } from '../src/explorer/oracles/errors.js';
 import { replayOracle } from '../src/explorer/oracles/replay.js';
 import { searchesOracle } from '../src/explorer/oracles/searches/searches-oracle.js';
 import type { Product } from '../src/explorer/product.js';
+import { ProductTime } from '../src/explorer/product/product-time.js';
 
 const FIRST_SEED = Number(process.env.GREVY_FIRST_SEED ?? 1);
 const SEEDS = Array.from({ length: Number(process.env.GREVY_RANDOM_RUNS ?? 3) }, (_, index) => FIRST_SEED + index);
@@ -59,6 +60,12 @@ class Witness {
 }
 
 test.each(SEEDS)('given seed %i, then nobody can tell whether variables are stored as documents', async (seed) => {
+  // The two runs take other checkpoints, so a random sequence would give them other delays and lease tokens afterwards. The
+  // lowest of these constants also selects a state that is mostly evicted.
+  vi.spyOn(ProductTime.prototype, 'random').mockReturnValue([0.25, 0.5, 0.75][seed % 3]);
+  // Uploads get their time from the real clock.
+  vi.useFakeTimers({ toFake: ['Date'] });
+  onTestFinished(() => void vi.useRealTimers());
   const [own, other] = [new Witness(), new Witness()];
 
   const { scenario, finding } = await explore(seed, own.oracles);

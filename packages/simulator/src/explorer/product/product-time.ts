@@ -16,7 +16,6 @@ const SHORT_PAUSE_MS = 5;
 const FILE_REQUESTS = new Set(['FSReqPromise', 'CloseReq']);
 
 export class ProductTime implements Runtime {
-  readonly random: () => number;
   readonly #virtual: VirtualRuntime;
   #wallClockMs = START_MS;
 
@@ -29,7 +28,10 @@ export class ProductTime implements Runtime {
     private readonly checkLimits: () => void,
   ) {
     this.#virtual = new VirtualRuntime({ seed });
-    this.random = this.#virtual.random;
+  }
+
+  random(): number {
+    return this.#virtual.random();
   }
 
   now(): number {
