@@ -1,6 +1,13 @@
 // One engine as a partition of a benchmark runs it: commands get positions, follow-ups that do not fit a batch are
 // processed behind it.
-import { BatchWriter, encodeRecord, positionCountOf, LATEST_FEATURE_LEVEL, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
+import {
+  BatchWriter,
+  encodeRecord,
+  positionCountOf,
+  LATEST_FEATURE_LEVEL,
+  NO_KEY,
+  VALUE_TYPES,
+} from '@grevy/protocol';
 import { DEFAULT_LIMITS, EMPTY_ATTACHMENT, Engine, EngineState, NO_JOB_STREAMS } from '@grevy/engine';
 
 export const START_TIME = 1_714_564_800_000;

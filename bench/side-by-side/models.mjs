@@ -1,6 +1,13 @@
 // The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
 import { randomUUID } from 'node:crypto';
-import { halfAKilobyte, randomAmount, randomCustomer, randomFields, randomNote, randomOrder } from '../harness/random-values.mjs';
+import {
+  halfAKilobyte,
+  randomAmount,
+  randomCustomer,
+  randomFields,
+  randomNote,
+  randomOrder,
+} from '../harness/random-values.mjs';
 
 export const JOB_TYPE = 'work';
 /** An instance has ended when the job of this task is completed. */
@@ -26,13 +33,15 @@ const definitions = (content) => `<?xml version="1.0" encoding="UTF-8"?>
 ${content}
 </bpmn:definitions>`;
 
-const oneTask = (id) => definitions(`<bpmn:process id="${id}" isExecutable="true">
+const oneTask = (id) =>
+  definitions(`<bpmn:process id="${id}" isExecutable="true">
   <bpmn:startEvent id="start"/>${task(LAST_TASK)}<bpmn:endEvent id="end"/>
   ${flows('start', LAST_TASK, 'end')}
 </bpmn:process>`);
 
 const FIVE_TASK_IDS = ['check', 'reserve', 'pack', 'ship', LAST_TASK];
-const fiveTasks = (id) => definitions(`<bpmn:process id="${id}" isExecutable="true">
+const fiveTasks = (id) =>
+  definitions(`<bpmn:process id="${id}" isExecutable="true">
   <bpmn:startEvent id="start"/>${FIVE_TASK_IDS.map(task).join('\n')}<bpmn:endEvent id="end"/>
   ${flows('start', ...FIVE_TASK_IDS, 'end')}
 </bpmn:process>`);

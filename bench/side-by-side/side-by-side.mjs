@@ -53,7 +53,11 @@ function chosen(variable, names, defaults = names) {
  */
 function chosenScenarios() {
   const transports = chosen('TRANSPORTS', Object.keys(TRANSPORTS), ['rest', 'grpc']);
-  const models = chosen('MODELS', Object.keys(MODELS), Object.keys(MODELS).filter((id) => !(id in SHAPES)));
+  const models = chosen(
+    'MODELS',
+    Object.keys(MODELS),
+    Object.keys(MODELS).filter((id) => !(id in SHAPES)),
+  );
   const alone = transports.flatMap((transport) => models.map((model) => ({ transport, model, brokers: 1 })));
   const clusters = chosen('CLUSTER_TRANSPORTS', Object.keys(TRANSPORTS), transports.slice(-1)).flatMap(
     (transport) => models.map((model) => ({ transport, model, brokers: 3 })),

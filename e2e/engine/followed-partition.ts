@@ -1,7 +1,8 @@
 // A partition in a thread of its own, whose log is read and replayed here: so a test sees its records and its state.
 import {
   BatchReader,
-  decodeRecord, expandDocuments,
+  decodeRecord,
+  expandDocuments,
   DEFAULT_TENANT_ID,
   EMPTY_DOCUMENT,
   NO_KEY,

@@ -16,7 +16,12 @@ import { type AnyRecord, RECORD_TYPES, type RecordEnvelope } from './record.js';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from './schema/since.js';
 import type { ValueType } from './value-types.js';
 import { variable, variableIntents, type VariableValue } from './values/variable.js';
-import { documentMembers, expandDocument, isDocumentCreated, variablesOfDocument } from './variable-documents.js';
+import {
+  documentMembers,
+  expandDocument,
+  isDocumentCreated,
+  variablesOfDocument,
+} from './variable-documents.js';
 
 /**
  * Remembers what exporters have asked for so far: the JSON of certain value types, or decoded records. When the next batch is
@@ -264,7 +269,9 @@ function forEachMember(
 ): void {
   const document = variable.decode(reader);
   checkDocument(document, reader);
-  const kind = recordKind(RECORD_TYPES.indexOf('EVENT'), header.kind.valueTypeId, variableIntents.CREATED.number) ?? header.kind;
+  const kind =
+    recordKind(RECORD_TYPES.indexOf('EVENT'), header.kind.valueTypeId, variableIntents.CREATED.number) ??
+    header.kind;
   const { previous } = reader;
   const { position } = previous;
   variablesOfDocument(document).forEach((value, index) => {

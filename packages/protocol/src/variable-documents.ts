@@ -25,7 +25,7 @@ let lastScan: { readonly document: string; readonly members: DocumentMembers } |
 export function documentMembers(document: string): DocumentMembers {
   if (lastScan?.document === document) return lastScan.members;
   const members = { names: [] as string[], starts: [] as number[], ends: [] as number[] };
-  for (let at = 1; document[at] === '"'; ) {
+  for (let at = 1; document[at] === '"';) {
     const nameEnd = endOfString(document, at);
     const end = endOfValue(document, nameEnd + 1);
     members.names.push(nameOfEntry(document, at, nameEnd));

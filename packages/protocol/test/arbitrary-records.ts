@@ -85,7 +85,9 @@ function arbitraryRecordOf(valueType: ValueType): fc.Arbitrary<AnyRecord> {
         recordType: fc.constantFrom(...RECORD_TYPES),
         valueType: fc.constant(valueType),
         // A document of variables stands for other records, which variable-documents.test.ts draws.
-        intent: fc.constantFrom(...Object.keys(VALUE_TYPES[valueType].intents).filter((name) => name !== 'DOCUMENT_CREATED')),
+        intent: fc.constantFrom(
+          ...Object.keys(VALUE_TYPES[valueType].intents).filter((name) => name !== 'DOCUMENT_CREATED'),
+        ),
         rejectionType: fc.constantFrom(...(Object.keys(REJECTION_TYPES) as RejectionType[])),
         rejectionReason: text,
         brokerVersion: fc.constantFrom('8.3.13', '0.0.0'),

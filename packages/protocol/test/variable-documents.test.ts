@@ -57,39 +57,50 @@ function readingsOf(payload: Uint8Array, demand: JsonDemand) {
   }));
 }
 
-const text = fc.string({ unit: fc.constantFrom('a', '"', '\\', ',', ':', '}', '\n', 'é', '😀'), maxLength: 60 });
-const value = fc.oneof(text, fc.integer(), fc.array(text), fc.dictionary(text, text)).map((each) => JSON.stringify(each));
+const text = fc.string({
+  unit: fc.constantFrom('a', '"', '\\', ',', ':', '}', '\n', 'é', '😀'),
+  maxLength: 60,
+});
+const value = fc
+  .oneof(text, fc.integer(), fc.array(text), fc.dictionary(text, text))
+  .map((each) => JSON.stringify(each));
 const members = fc.uniqueArray(fc.tuple(text, value), { minLength: 2, selector: ([name]) => name });
 
-propertyTest('every way to read a batch gives the records of the members', { quick: 20, full: 300 }, async (numRuns) => {
-  await fc.assert(
-    fc.property(members, fc.constantFrom(...RECORD_FORMATS), fc.boolean(), (entries, format, wantsJson) => {
-      const document = variableEvent('DOCUMENT_CREATED', 2, {
-        name: '',
-        value: documentFromEntries(entries),
-        itemIndex: entries.length - 1,
-      });
-      const singles = entries.map(([name, value], index) => variableEvent('CREATED', 2 + index, { name, value }));
-      const around = (records: readonly AnyRecord[]) => [
-        variableEvent('UPDATED', 1, { name: 'before', value: '1' }),
-        ...records,
-        variableEvent('UPDATED', 2 + entries.length, { name: 'after', value: '2' }),
-      ];
-      const demand = () => {
-        const fresh = new JsonDemand(format);
-        if (wantsJson) fresh.add(document);
-        return fresh;
-      };
-      const payload = encode(around([document]));
+propertyTest(
+  'every way to read a batch gives the records of the members',
+  { quick: 20, full: 300 },
+  async (numRuns) => {
+    await fc.assert(
+      fc.property(members, fc.constantFrom(...RECORD_FORMATS), fc.boolean(), (entries, format, wantsJson) => {
+        const document = variableEvent('DOCUMENT_CREATED', 2, {
+          name: '',
+          value: documentFromEntries(entries),
+          itemIndex: entries.length - 1,
+        });
+        const singles = entries.map(([name, value], index) =>
+          variableEvent('CREATED', 2 + index, { name, value }),
+        );
+        const around = (records: readonly AnyRecord[]) => [
+          variableEvent('UPDATED', 1, { name: 'before', value: '1' }),
+          ...records,
+          variableEvent('UPDATED', 2 + entries.length, { name: 'after', value: '2' }),
+        ];
+        const demand = () => {
+          const fresh = new JsonDemand(format);
+          if (wantsJson) fresh.add(document);
+          return fresh;
+        };
+        const payload = encode(around([document]));
 
-      expect(lastPositionOf(document)).toBe(singles.at(-1).position);
-      expect(decodeStoredRecords(payload)).toEqual(around([document]));
-      expect(decodeRecords(payload)).toEqual(around(singles));
-      expect(readingsOf(payload, demand())).toEqual(readingsOf(encode(around(singles)), demand()));
-    }),
-    { numRuns },
-  );
-});
+        expect(lastPositionOf(document)).toBe(singles.at(-1).position);
+        expect(decodeStoredRecords(payload)).toEqual(around([document]));
+        expect(decodeRecords(payload)).toEqual(around(singles));
+        expect(readingsOf(payload, demand())).toEqual(readingsOf(encode(around(singles)), demand()));
+      }),
+      { numRuns },
+    );
+  },
+);
 
 test.each([
   ['{"a":1,"b":2}', 2_000_000_000],

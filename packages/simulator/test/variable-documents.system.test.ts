@@ -3,7 +3,14 @@
  * explorer runs with and without documents, and all responses, jobs, searches, events and exported records must be the same.
  * `GREVY_FIRST_SEED=100 GREVY_RANDOM_RUNS=20` tries other scenarios.
  */
-import { decodeStoredRecords, isDocumentCreated, JsonDemand, LATEST_RECORD_FORMAT, recordToJsonIn, StoredRecords } from '@grevy/protocol';
+import {
+  decodeStoredRecords,
+  isDocumentCreated,
+  JsonDemand,
+  LATEST_RECORD_FORMAT,
+  recordToJsonIn,
+  StoredRecords,
+} from '@grevy/protocol';
 import { withoutDocuments } from '@grevy/test-support/engine/without-documents';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { explore, repeatScenario } from '../src/explorer/exploration.js';
@@ -15,7 +22,10 @@ import type { Product } from '../src/explorer/product.js';
 import { ProductTime } from '../src/explorer/product/product-time.js';
 
 const FIRST_SEED = Number(process.env.GREVY_FIRST_SEED ?? 1);
-const SEEDS = Array.from({ length: Number(process.env.GREVY_RANDOM_RUNS ?? 3) }, (_, index) => FIRST_SEED + index);
+const SEEDS = Array.from(
+  { length: Number(process.env.GREVY_RANDOM_RUNS ?? 3) },
+  (_, index) => FIRST_SEED + index,
+);
 
 /** Writes down all that users can see of a run. */
 class Witness {
@@ -59,21 +69,24 @@ class Witness {
   }
 }
 
-test.each(SEEDS)('given seed %i, then nobody can tell whether variables are stored as documents', async (seed) => {
-  // The two runs take other checkpoints, so a random sequence would give them other delays and lease tokens afterwards. The
-  // lowest of these constants also selects a state that is mostly evicted.
-  vi.spyOn(ProductTime.prototype, 'random').mockReturnValue([0.25, 0.5, 0.75][seed % 3]);
-  // Uploads get their time from the real clock.
-  vi.useFakeTimers({ toFake: ['Date'] });
-  onTestFinished(() => void vi.useRealTimers());
-  const [own, other] = [new Witness(), new Witness()];
+test.each(SEEDS)(
+  'given seed %i, then nobody can tell whether variables are stored as documents',
+  async (seed) => {
+    // The two runs take other checkpoints, so a random sequence would give them other delays and lease tokens afterwards. The
+    // lowest of these constants also selects a state that is mostly evicted.
+    vi.spyOn(ProductTime.prototype, 'random').mockReturnValue([0.25, 0.5, 0.75][seed % 3]);
+    // Uploads get their time from the real clock.
+    vi.useFakeTimers({ toFake: ['Date'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const [own, other] = [new Witness(), new Witness()];
 
-  const { scenario, finding } = await explore(seed, own.oracles);
-  const repeated = await withoutDocuments(() => repeatScenario(scenario, other.oracles));
+    const { scenario, finding } = await explore(seed, own.oracles);
+    const repeated = await withoutDocuments(() => repeatScenario(scenario, other.oracles));
 
-  expect([finding?.message, repeated.finding?.message]).toEqual([undefined, undefined]);
-  const index = own.seen.findIndex((each, at) => each !== other.seen[at]);
-  expect(own.seen[index]).toBe(other.seen[index]);
-  expect(own.seen.length).toBe(other.seen.length);
-  expect([own.documentCount > 0, other.documentCount]).toEqual([true, 0]);
-});
+    expect([finding?.message, repeated.finding?.message]).toEqual([undefined, undefined]);
+    const index = own.seen.findIndex((each, at) => each !== other.seen[at]);
+    expect(own.seen[index]).toBe(other.seen[index]);
+    expect(own.seen.length).toBe(other.seen.length);
+    expect([own.documentCount > 0, other.documentCount]).toEqual([true, 0]);
+  },
+);

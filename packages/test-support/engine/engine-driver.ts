@@ -230,7 +230,8 @@ export class EngineDriver {
     const queue = [...commands];
     for (let next = queue.shift(); next !== undefined; next = queue.shift()) {
       const result = this.engine.process(next, this.records.length + 1, this.now, requestIdOf(next));
-      for (const record of result.records.filter(isDocumentCreated)) this.#documents.set(record.position, record);
+      for (const record of result.records.filter(isDocumentCreated))
+        this.#documents.set(record.position, record);
       for (const record of expandDocuments(result.records)) this.#write(record);
       this.responses.push(...result.responses);
       const tasks = [...result.postCommitTasks, ...this.#emptyOutbox(result.attachment)];

@@ -6,10 +6,12 @@ import { Processing } from '../../engine/src/kernel/processing.js';
 /** Feature level 13 has the same effect, but it would also switch off all else that level 14 has added. */
 export async function withoutDocuments<Result>(run: () => Result | Promise<Result>): Promise<Result> {
   const { newEvent } = Processing.prototype;
-  const spy = vi.spyOn(Processing.prototype, 'newEvent').mockImplementation(function (valueType, intent, value) {
-    if (intent !== 'DOCUMENT_CREATED') return newEvent.call(this, valueType, intent, value);
-    mergeLocal(this, value.scopeKey, value, value.value);
-  });
+  const spy = vi
+    .spyOn(Processing.prototype, 'newEvent')
+    .mockImplementation(function (valueType, intent, value) {
+      if (intent !== 'DOCUMENT_CREATED') return newEvent.call(this, valueType, intent, value);
+      mergeLocal(this, value.scopeKey, value, value.value);
+    });
   try {
     return await run();
   } finally {

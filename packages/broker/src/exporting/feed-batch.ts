@@ -2,7 +2,14 @@
  * A batch of the log in each record format that an exporter has requested. Each format is built once and shared by all exporters.
  */
 import { ExportedRecord } from '@grevy/exporter-api';
-import { decodeStoredRecords, lastPositionOf, StoredRecords, type AnyRecord, type JsonDemand, type RecordFormat } from '@grevy/protocol';
+import {
+  decodeStoredRecords,
+  lastPositionOf,
+  StoredRecords,
+  type AnyRecord,
+  type JsonDemand,
+  type RecordFormat,
+} from '@grevy/protocol';
 
 /**
  * The form in which an exporter receives records: an export format, or `logged` for the records as they were decoded from the

@@ -5,7 +5,12 @@
  */
 import type { RecordFilter } from '@grevy/exporter-api';
 import { isTrimmed } from '@grevy/log';
-import { decodeStoredRecords, JobVariableReader, RECENT_VARIABLES_RECORDS, type AnyRecord } from '@grevy/protocol';
+import {
+  decodeStoredRecords,
+  JobVariableReader,
+  RECENT_VARIABLES_RECORDS,
+  type AnyRecord,
+} from '@grevy/protocol';
 import { MAX_NOTED_BASES } from '../limits.js';
 import type { FeedBatch } from './feed-batch.js';
 import type { StoredPosition } from './position-store.js';

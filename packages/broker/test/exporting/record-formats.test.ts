@@ -56,8 +56,9 @@ test(
   async () => {
     const records = VALUE_TYPE_NAMES.flatMap((valueType) =>
       Object.keys(valueTypeDescription(valueType).intents)
-// A document of variables is exported as other records (variable-documents.test.ts).
-.filter((intent) => intent !== 'DOCUMENT_CREATED').map((intent) => whole(valueType, { intent })),
+        // A document of variables is exported as other records (variable-documents.test.ts).
+        .filter((intent) => intent !== 'DOCUMENT_CREATED')
+        .map((intent) => whole(valueType, { intent })),
     );
     const kinds = (some) => some.map(({ valueType, intent }) => `${valueType} ${intent}`);
     const markedWith = (...formats) =>

@@ -22,6 +22,7 @@ export interface SimulatedExporter {
   readonly exporter: Exporter | BatchExporter;
   readonly refusal?: RefusalPolicy;
   readonly isCustom?: boolean;
+  readonly isProjection?: boolean;
 }
 
 export class SimulatedExporting {

@@ -7,7 +7,15 @@
  *  2. Follow-up commands are processed first in, first out, so the records are breadth-first over commands.
  *  3. The size never exceeds the limit: an append that would exceed it throws and adds no record.
  */
-import { estimateRecordSize, expandDocument, isDocumentCreated, lastPositionOf, measureRecordSize, type AnyRecord, type SizedRecord } from '@grevy/protocol';
+import {
+  estimateRecordSize,
+  expandDocument,
+  isDocumentCreated,
+  lastPositionOf,
+  measureRecordSize,
+  type AnyRecord,
+  type SizedRecord,
+} from '@grevy/protocol';
 import { STEP_COSTS } from '../limits.js';
 import { BatchSizeExceededError } from './errors.js';
 import { SizeBudget } from './size-budget.js';

@@ -44,7 +44,10 @@ export class VariableDocument implements StoredDocument {
   readonly hiddenIndexes: readonly number[];
   readonly #content: Content;
 
-  constructor({ key, scopeKey, value, hiddenIndexes }: StoredDocument, content: Content = { text: value, members: documentMembers(value) }) {
+  constructor(
+    { key, scopeKey, value, hiddenIndexes }: StoredDocument,
+    content: Content = { text: value, members: documentMembers(value) },
+  ) {
     this.key = key;
     this.scopeKey = scopeKey;
     this.hiddenIndexes = hiddenIndexes;

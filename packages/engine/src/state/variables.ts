@@ -70,7 +70,8 @@ export class Variables {
 
   deleteAllIn(scopeKey: Key): void {
     this.#documents.delete(scopeKey);
-    if (this.#byName.hasAny(scopeKey)) for (const key of this.#byName.keysOf(scopeKey)) this.singles.delete(key);
+    if (this.#byName.hasAny(scopeKey))
+      for (const key of this.#byName.keysOf(scopeKey)) this.singles.delete(key);
   }
 
   /** Returns whether the variable was a member of its scope's document. */

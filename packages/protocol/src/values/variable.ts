@@ -3,7 +3,12 @@ import { DEFAULT_TENANT_ID } from '../enums.js';
 import type { Infer } from '../schema/description.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_2_1, STORED_ONLY_SINCE_8_10, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import {
+  STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_2_1,
+  STORED_ONLY_SINCE_8_10,
+  STORED_ONLY_SINCE_8_9,
+} from '../schema/since.js';
 import { secretPlace } from './secret-place.js';
 
 export const variable = object((field) => ({

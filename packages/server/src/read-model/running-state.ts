@@ -123,9 +123,13 @@ function jobOf(state: EngineState, key: Key): RunningJob {
 
 /** Converts the variables of a scope for the read model. */
 function variablesOf(state: EngineState, scopeKey: Key): { key: Key; value: ValueOf<'VARIABLE'> }[] {
-  const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } = state.instanceOf(scopeKey).value;
+  const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } =
+    state.instanceOf(scopeKey).value;
   const owner = { scopeKey, processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId };
   return state
     .localVariables(scopeKey)
-    .map(({ key, name, value }) => ({ key, value: VALUE_TYPES.VARIABLE.value.create({ ...owner, name, value }) }));
+    .map(({ key, name, value }) => ({
+      key,
+      value: VALUE_TYPES.VARIABLE.value.create({ ...owner, name, value }),
+    }));
 }

@@ -159,12 +159,18 @@ function variableValue(
 }
 
 /** Creates the variables of a process instance that has not been activated yet, if possible as one document (ADR 380). */
-export function createFirstVariables(processing: Processing, owner: VariableOwner, document: JsonDocument): void {
+export function createFirstVariables(
+  processing: Processing,
+  owner: VariableOwner,
+  document: JsonDocument,
+): void {
   const scopeKey = owner.processInstanceKey;
-  const mayBeDocument = document.length <= MAX_VARIABLE_DOCUMENT_LENGTH && processing.state.featureLevel.has('GREVY_2_1');
+  const mayBeDocument =
+    document.length <= MAX_VARIABLE_DOCUMENT_LENGTH && processing.state.featureLevel.has('GREVY_2_1');
   const names = mayBeDocument ? documentMembers(document).names : [];
   // A name that occurs twice creates a variable and then updates it, which a document cannot express.
-  if (names.length < 2 || new Set(names).size < names.length) return mergeLocal(processing, scopeKey, owner, document);
+  if (names.length < 2 || new Set(names).size < names.length)
+    return mergeLocal(processing, scopeKey, owner, document);
   processing.newEvent('VARIABLE', 'DOCUMENT_CREATED', {
     ...variableValue(scopeKey, owner, '', document),
     itemIndex: names.length - 1,

@@ -36,7 +36,8 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
   }
 
   apply(record: AnyRecord): void {
-    for (const each of expandDocuments([record])) this.#attempt(() => this.#projectionOf(record.partitionId).apply(each));
+    for (const each of expandDocuments([record]))
+      this.#attempt(() => this.#projectionOf(record.partitionId).apply(each));
     // Waiting readers are notified only after the current log batch, because a real server also applies whole batches.
     if (this.#waiting.size > 0) this.runtime.defer(() => [...this.#waiting].forEach((check) => check()));
     if (this.#isWritePlanned) return;
