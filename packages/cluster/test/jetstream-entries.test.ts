@@ -34,13 +34,14 @@ function open(intercept?) {
 
 it('appends only behind the expected entry, and keeps the entry at which a purge ends', async () => {
   const { entries, nats } = open();
-  expect(await entries.firstEntry()).toBeUndefined();
+  expect(await entries.firstEntry(1)).toBeUndefined();
   expect(await entries.publish(A, 0, 100)).toEqual({ kind: 'stored', entry: 1 });
   expect(await entries.publish(B, 0, 100)).toEqual({ kind: 'mismatch', last: 1 });
   expect(await entries.publish(B, 1, 100)).toEqual({ kind: 'stored', entry: 2 });
   expect(await Readable.from(entries.read(2, 100)).toArray()).toEqual([{ entry: 2, bytes: B }]);
+  expect(await entries.firstEntry(2)).toEqual({ entry: 2, bytes: B });
   await entries.purgeBefore(2);
-  expect(await Promise.all([entries.entryAt(1), entries.entryAt(2), entries.firstEntry()])).toEqual([
+  expect(await Promise.all([entries.entryAt(1), entries.entryAt(2), entries.firstEntry(1)])).toEqual([
     undefined,
     B,
     { entry: 2, bytes: B },
@@ -69,6 +70,14 @@ it('does not wait for the response of a former leader of the stream', async () =
   const outcome = entries.publish(A, 0, 100);
   deliver('$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.S', '');
   expect(await outcome).toEqual({ kind: 'unknown', why: 'the stream has a new leader' });
+});
+
+it('does not wait for the timeout of a read that it has sent before an election', async () => {
+  const { entries, nats, deliver } = open();
+  nats.request = () => new Promise(() => {});
+  const read = entries.firstEntry(1);
+  deliver('$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.S', '');
+  await expect(read).rejects.toThrow('the stream has a new leader');
 });
 
 it.each([

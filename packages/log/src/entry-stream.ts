@@ -10,9 +10,12 @@ export interface EntryStream {
   publish(bytes: Uint8Array, expectedLast: number, timeoutMs: number): Promise<PublishOutcome>;
   /** Reads an entry from the stream's leader. Returns undefined if the entry does not exist. */
   entryAt(entry: number): Promise<Uint8Array | undefined>;
-  /** Reads the oldest entry from the stream's leader. Returns undefined if the stream is empty. */
-  firstEntry(): Promise<StreamEntry | undefined>;
-  /** Reads entries from any replica, up to that replica's end. The replica may lag, and may still lack older entries too. */
+  /** Reads the oldest entry at or after `from` from the stream's leader. Returns undefined if there is none. */
+  firstEntry(from: number): Promise<StreamEntry | undefined>;
+  /**
+   * Reads entries from any replica, up to that replica's end. The replica may lag, and may still lack older entries too. It may
+   * even be on a lost machine, and the read then fails after a timeout.
+   */
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry>;
   /** Calls the listener with each newly stored entry, although some may be missed. Returns a function that unsubscribes. */
   onTail(listener: (entry: StreamEntry) => void): () => void;

@@ -53,9 +53,19 @@ export const MAX_STREAM_APPENDS_IN_FLIGHT = 8;
 /** The time after which an unacknowledged entry is resent to learn its outcome. A response lost in an election never arrives. */
 export const PUBLISH_TIMEOUT_MS = 1000;
 
-/** The first backoff between retries of a request to the stream. It doubles up to `MAX_RETRY_MS`. */
+/**
+ * The first backoff between retries of a request to the stream. It doubles up to `MAX_RETRY_MS`, which can therefore add to the
+ * pause of an election.
+ */
 export const MIN_RETRY_MS = 20;
-export const MAX_RETRY_MS = 250;
+export const MAX_RETRY_MS = 100;
+
+/**
+ * During a failover, the stream's leader is asked for an entry that no replica has sent after `FAILOVER_READ_MS`. That lasts for
+ * `FAILOVER_MS` after an attempt to lead, which is longer than NATS takes to notice a lost machine.
+ */
+export const FAILOVER_READ_MS = 10;
+export const FAILOVER_MS = 15_000;
 
 /**
  * An entry counts as lost after the stream's leader has lacked it for this long. A new leader may need time to apply its entries.

@@ -7,6 +7,7 @@
 import type { LogSize } from '@grevy/cluster';
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
+import { sleep } from '@grevy/runtime';
 import { SimulatedProcess } from './simulated-process.js';
 
 export interface StreamFaults {
@@ -20,7 +21,11 @@ export interface StreamFaults {
   readonly mostBehind: number;
   /** The maximum number of oldest entries that a replica lacks when it serves a read, as if it were still being refilled. */
   readonly mostMissing?: number;
+  /** The share of reads that go to the replica of a lost machine, and fail after `READ_TIMEOUT_MS`. */
+  readonly lostReads?: number;
 }
+
+const READ_TIMEOUT_MS = 1000;
 
 export const NO_FAULTS: StreamFaults = {
   maxDelayMs: 1,
@@ -135,10 +140,11 @@ export class SimulatedStream {
     return entry > this.last - this.#unapplied ? undefined : this.#entries[entry - this.#first];
   }
 
-  /** Returns the oldest entry that the leader has. */
-  firstEntry(): StreamEntry | undefined {
-    const bytes = this.entryAt(this.#first);
-    return bytes && { entry: this.#first, bytes };
+  /** Returns the oldest entry at or after `from` that the leader has. */
+  firstEntry(from: number): StreamEntry | undefined {
+    const entry = Math.max(from, this.#first);
+    const bytes = this.entryAt(entry);
+    return bytes && { entry, bytes };
   }
 
   /**
@@ -216,11 +222,16 @@ export class SimulatedConnection implements EntryStream {
     return this.#ask(() => this.stream.entryAt(entry));
   }
 
-  firstEntry(): Promise<StreamEntry | undefined> {
-    return this.#ask(() => this.stream.firstEntry());
+  firstEntry(from: number): Promise<StreamEntry | undefined> {
+    return this.#ask(() => this.stream.firstEntry(from));
   }
 
   async *read(from: number, maxBytes: number): AsyncGenerator<StreamEntry> {
+    const { lostReads } = this.stream.faults;
+    if (lostReads !== undefined && this.outside.random() < lostReads) {
+      await sleep(this.process, READ_TIMEOUT_MS);
+      throw new Error('The replica does not respond.');
+    }
     const entries = await new Promise<readonly StreamEntry[]>((resolve) => {
       this.#request(() => {
         const behind = Math.floor(this.outside.random() * (this.stream.faults.mostBehind + 1));

@@ -2,12 +2,12 @@
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
-import { TRANSFER_REQUEST_TIMEOUT_MS } from '../limits.js';
+import { REQUEST_TIMEOUT_MS, TRANSFER_REQUEST_TIMEOUT_MS } from '../limits.js';
 import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { jetStreamLimit } from '../nats/nats-limits.js';
-import { AppendRequests } from './append-requests.js';
+import { LeaderRequests } from './leader-requests.js';
 import { HeldAppends } from './held-appends.js';
-import { entryOf, readFromLeader, readOnce } from './read-subject.js';
+import { entryOf, entryOfLeader, readOnce } from './read-subject.js';
 import {
   JetStreamError,
   type JsonObject,
@@ -29,11 +29,11 @@ export interface JetStreamEntriesOptions {
 }
 
 export class JetStreamEntries implements EntryStream {
-  readonly #requests: AppendRequests;
+  readonly #requests: LeaderRequests;
   readonly #appends = new HeldAppends();
 
   constructor(private readonly options: JetStreamEntriesOptions) {
-    this.#requests = new AppendRequests(options.connection, options.stream);
+    this.#requests = new LeaderRequests(options.connection, options.stream);
   }
 
   /** Makes this connection's server the leader of the stream. See `leadStreamHere` for the errors. */
@@ -64,8 +64,8 @@ export class JetStreamEntries implements EntryStream {
     return (await this.#asLeaderHasIt({ seq: entry }))?.bytes;
   }
 
-  firstEntry(): Promise<StreamEntry | undefined> {
-    return this.#asLeaderHasIt({ seq: 1, next_by_subj: this.options.subject });
+  firstEntry(from: number): Promise<StreamEntry | undefined> {
+    return this.#asLeaderHasIt({ seq: from, next_by_subj: this.options.subject });
   }
 
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry> {
@@ -84,7 +84,10 @@ export class JetStreamEntries implements EntryStream {
   }
 
   #asLeaderHasIt(wanted: JsonObject): Promise<StreamEntry | undefined> {
-    return readFromLeader(this.options.connection, this.options.stream, wanted);
+    const { stream } = this.options;
+    const subject = `$JS.API.STREAM.MSG.GET.${stream}`;
+    const response = this.#requests.send(subject, JSON.stringify(wanted), undefined, REQUEST_TIMEOUT_MS);
+    return entryOfLeader(stream, response.then(readAnswer));
   }
 }
 

@@ -51,14 +51,19 @@ export async function readNext(
 }
 
 /** Reads a message from the stream's leader. Returns undefined if the leader responds that there is no such message. */
-export async function readFromLeader(
+export function readFromLeader(
   connection: NatsConnection,
   stream: string,
   wanted: JsonObject,
   timeoutMs?: number,
 ): Promise<StreamEntry | undefined> {
+  return entryOfLeader(stream, requestJetStream(connection, `STREAM.MSG.GET.${stream}`, wanted, timeoutMs));
+}
+
+/** Converts the leader's response to `STREAM.MSG.GET` to an entry, or to undefined if there is no such message. */
+export async function entryOfLeader(stream: string, response: Promise<JsonObject>): Promise<StreamEntry | undefined> {
   try {
-    const { message } = await requestJetStream(connection, `STREAM.MSG.GET.${stream}`, wanted, timeoutMs);
+    const { message } = await response;
     if (!isObject(message)) throw new Error(`Stream ${stream} did not respond with a message.`);
     // NATS leaves out the data of an empty message.
     const { seq, data = '' } = message;

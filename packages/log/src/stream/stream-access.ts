@@ -3,8 +3,9 @@
  * stream's own elections.
  */
 import type { Runtime } from '@grevy/protocol';
+import { withTimeout } from '@grevy/runtime';
 import type { EntryStream, StreamEntry } from '../entry-stream.js';
-import { LOST_AFTER_MS, MAX_READ_BYTES, PUBLISH_TIMEOUT_MS } from '../limits.js';
+import { FAILOVER_MS, FAILOVER_READ_MS, LOST_AFTER_MS, MAX_READ_BYTES, PUBLISH_TIMEOUT_MS } from '../limits.js';
 import { Backoff } from './backoff.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
@@ -36,6 +37,7 @@ export class StreamAccess {
   readonly closed: AbortSignal;
   readonly announcements: StreamAnnouncements;
   readonly #lostAfterMs: number;
+  #failoverUntilMs = -Infinity;
 
   constructor({ partitionId, stream, runtime, closed, lostAfterMs = LOST_AFTER_MS }: StreamAccessOptions) {
     this.partitionId = partitionId;
@@ -44,6 +46,11 @@ export class StreamAccess {
     this.closed = closed;
     this.announcements = new StreamAnnouncements(stream);
     this.#lostAfterMs = lostAfterMs;
+  }
+
+  /** Notes that the partition's leader is being replaced, so its machine may be lost, and clients wait for the next reads. */
+  failsOver(): void {
+    this.#failoverUntilMs = this.runtime.monotonicMs() + FAILOVER_MS;
   }
 
   /**
@@ -125,7 +132,7 @@ export class StreamAccess {
     const backoff = new Backoff(this.runtime);
     for (;;) {
       this.refuseClosed();
-      const answer = await this.stream.firstEntry().then(
+      const answer = await this.stream.firstEntry(1).then(
         (first) => ({ first }),
         () => undefined,
       );
@@ -148,11 +155,15 @@ export class StreamAccess {
    */
   async read(from: number, maxBytes = MAX_READ_BYTES): Promise<readonly StreamEntry[]> {
     const entries: StreamEntry[] = [];
-    try {
-      for await (const entry of this.stream.read(from, maxBytes)) entries.push(entry);
-    } catch {
-      // The entries read before the failure are valid, and the caller reads the rest again.
+    const reading = this.#readInto(entries, from, maxBytes);
+    if (this.runtime.monotonicMs() < this.#failoverUntilMs) {
+      // NATS picks the replica at random, and also picks that of a lost machine. Only the stream's leader is known to live, but it
+      // sends one entry at a time, so a replica that responds meanwhile is still preferred.
+      await withTimeout(reading, this.runtime, FAILOVER_READ_MS);
+      const ofLeader = entries.length === 0 ? await this.stream.firstEntry(from).catch(() => undefined) : undefined;
+      if (entries.length === 0) return ofLeader === undefined ? [] : [ofLeader];
     }
+    await reading;
     const [first] = entries;
     if (first === undefined) return [];
     if (first.entry > from) {
@@ -164,6 +175,14 @@ export class StreamAccess {
     }
     const gap = entries.findIndex(({ entry }, index) => entry !== first.entry + index);
     return gap < 0 ? entries : entries.slice(0, gap);
+  }
+
+  async #readInto(entries: StreamEntry[], from: number, maxBytes: number): Promise<void> {
+    try {
+      for await (const entry of this.stream.read(from, maxBytes)) entries.push(entry);
+    } catch {
+      // The entries read before the failure are valid, and the caller reads the rest again.
+    }
   }
 
   /** Reads an entry from the stream's leader once. Returns undefined if the request fails. */

@@ -1,5 +1,6 @@
 /** Follows a replicated log. New entries come from the stream's announcements, and missed entries are read from any replica. */
 import { afterAligned } from '@grevy/runtime';
+import type { StreamEntry } from '../entry-stream.js';
 import { BEHIND_READ_MS, IDLE_READ_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';
 import type { FollowedBatch, FollowOptions, LogCursor } from '../partition-log.js';
@@ -32,7 +33,7 @@ export async function* followStream(
     while (!signal.aborted) {
       access.refuseClosed();
       const next = tail.take(chain.nextEntry);
-      const entries = next === undefined ? await access.read(chain.nextEntry) : [next];
+      const entries = next === undefined ? await readUntil(signal, access, chain.nextEntry) : [next];
       for (const entry of entries) {
         const batch = chain.accept(entry);
         if (batch !== undefined) yield batch;
@@ -50,6 +51,15 @@ export async function* followStream(
     stop();
     for (const end of [signal, access.closed]) end.removeEventListener('abort', wake);
   }
+}
+
+/** Gives up a read when the signal aborts, so that a follower does not wait for a lost replica before it tries to lead. */
+function readUntil(signal: AbortSignal, access: StreamAccess, from: number): Promise<readonly StreamEntry[]> {
+  const { promise, resolve, reject } = Promise.withResolvers<readonly StreamEntry[]>();
+  const giveUp = () => resolve([]);
+  signal.addEventListener('abort', giveUp);
+  access.read(from).then(resolve, reject);
+  return promise.finally(() => signal.removeEventListener('abort', giveUp));
 }
 
 async function waitForProgress(

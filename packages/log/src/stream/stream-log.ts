@@ -69,6 +69,7 @@ export class StreamLog implements PartitionLog {
     transfer?: LeadershipTransfer,
   ): Promise<Leadership> {
     this.#access.refuseClosed();
+    this.#access.failsOver();
     const failover = await this.#leadership.take(at, leader, timeoutMs, transfer);
     if (failover.kind !== 'leading') return failover;
     const writer = new StreamWriter(this.#access, failover.at, this.#maxPayloadBytes);

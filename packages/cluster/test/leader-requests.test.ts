@@ -1,7 +1,7 @@
 /** How an append ends that the stream does not confirm. `log-on-nats.system.test.ts` has the appends to a real server. */
 import { EventEmitter, on } from 'node:events';
 import { expect, test } from 'vitest';
-import { AppendRequests } from '../src/jetstream/append-requests.js';
+import { LeaderRequests } from '../src/jetstream/leader-requests.js';
 
 function connected() {
   const events = new EventEmitter();
@@ -15,7 +15,7 @@ function connected() {
       for await (const [type] of on(events, 'status')) yield { type };
     },
   };
-  const requests = new AppendRequests(connection, 'log');
+  const requests = new LeaderRequests(connection, 'log');
   return {
     events,
     send: (timeoutMs = 60_000) => requests.send('log', Uint8Array.of(1), undefined, timeoutMs),
