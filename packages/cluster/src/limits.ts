@@ -146,6 +146,9 @@ export const ABSENT_REPLICA_MS = 3_600_000;
 /** Pause before the next attempt to start the exporters of a partition that this broker has begun to lead. */
 export const EXPORTERS_RETRY_MS = 1000;
 
+/** Failed attempts to start the exporters are logged as an error after this time, which outlasts an election, and then this often. */
+export const EXPORTERS_ERROR_MS = 30_000;
+
 /**
  * How long a replica collects commits before it passes them to its read model in one batch (ADR 48). A follower can wait longer,
  * because its read model is queried only while the leader's is unavailable, and such a query ends the wait.
@@ -265,8 +268,8 @@ export const DOWN_BROKER_FIRST_LINE_MS = 5_000;
 export const DOWN_BROKER_LINE_MS = 60_000;
 
 /**
- * The interval between the heartbeats on a channel between two processes. If a process is silent for `CHANNEL_SILENCE_MS`, its
- * job streams end.
+ * The interval between the heartbeats on a channel between two processes. A process that is silent for `GONE_AFTER_MS` is pushed no
+ * more jobs, and after `CHANNEL_SILENCE_MS` its channel closes.
  */
 export const CHANNEL_SIGN_MS = 1000;
 export const CHANNEL_SILENCE_MS = 10_000;

@@ -64,19 +64,21 @@ async function writeRecords(count: number, recordCount = 1): Promise<void> {
 test('given positions that cannot be read when a replica begins to lead, then its exporters start as soon as they can', async () => {
   const stored = new MemoryPositionStore();
   let isReachable = false;
+  let attempts = 0;
   const sharedPositions: PositionStore = {
-    load: () => (isReachable ? stored.load() : Promise.reject(new Error('timeout'))),
+    load: () => (isReachable ? stored.load() : Promise.reject(new Error(`timeout ${++attempts}`))),
     save: (positions) => stored.save(positions),
   };
   await open({ sharedPositions });
 
   exporting.leads(true);
-  await expect.poll(() => errors[0]).toMatch(/exporters of partition 1 do not start.*timeout/);
+  await expect.poll(() => attempts).toBeGreaterThan(0);
   expect(exporting.status().phase).toBe('CLOSED');
   isReachable = true;
 
   await expect.poll(() => exporting.status().phase, POLLING).toBe('EXPORTING');
   expect(await notes()).toContain('open');
+  expect(errors).toEqual([]);
 });
 
 test('given a log that has been compacted by more than an exporter may lag, then one that is new on this machine is not given up', async () => {

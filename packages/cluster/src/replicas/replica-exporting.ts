@@ -25,6 +25,7 @@ import { isConsent, type ExporterOperation, type ExportingOperation } from '@gre
 import { invariant, InvariantError, type Runtime, type Timer } from '@grevy/protocol';
 import type { BrokerLogger } from '@grevy/broker';
 import {
+  EXPORTERS_ERROR_MS,
   EXPORTERS_RETRY_MS,
   FOLLOWER_EXPORT_DELAY_MS,
   LEADER_EXPORT_DELAY_MS,
@@ -265,12 +266,15 @@ export class ReplicaExporting {
   /** Retries, because after the loss of a machine the stream with the shared positions may still be electing its leader. */
   async #startLed(): Promise<ExporterDirector | undefined> {
     const { runtime, sharedPositions } = this.#options;
+    let quietSinceMs = runtime.monotonicMs();
     while (this.#isLeader) {
       try {
         return await this.#start(false, sharedPositions);
       } catch (error) {
         if (error instanceof ExporterLoadError || error instanceof InvariantError) throw error;
-        this.#failed(error);
+        const isLasting = runtime.monotonicMs() - quietSinceMs >= EXPORTERS_ERROR_MS;
+        if (isLasting) quietSinceMs = runtime.monotonicMs();
+        this.#failed(error, isLasting ? 'error' : 'debug');
       }
       await new Promise<void>((resolve) => runtime.after(EXPORTERS_RETRY_MS, resolve));
     }
@@ -317,10 +321,10 @@ export class ReplicaExporting {
     );
   }
 
-  #failed(error: unknown): void {
+  #failed(error: unknown, level: 'debug' | 'error' = 'error'): void {
     const { log, logger } = this.#options;
     const { partitionId } = log;
-    logger.error(
+    logger[level](
       { error, partitionId },
       `The exporters of partition ${partitionId} do not start: ${String(error)}`,
     );

@@ -3,6 +3,7 @@ import { ExporterLoadError, MemoryPositionStore, readPauseFile, writePauseFile }
 import { InvariantError } from '@grevy/protocol';
 import { expect, it, vi } from 'vitest';
 import {
+  EXPORTERS_ERROR_MS,
   EXPORTERS_RETRY_MS,
   FOLLOWER_EXPORT_DELAY_MS,
   LEADER_EXPORT_DELAY_MS,
@@ -126,6 +127,20 @@ it.each([
   expect([exporting.sharedPosition, clock.lines]).toEqual([-1, containing(error.message)]);
   await clock.pass(EXPORTERS_RETRY_MS);
   expect([exporting.sharedPosition, log.close.mock.calls.length]).toEqual([position, closings]);
+});
+
+it('logs no error while the shared positions wait for an election, but one for each period after that', async () => {
+  const logger = { debug: vi.fn(), error: vi.fn() };
+  const { leads, sharedPositions, clock } = await open({ logger });
+  sharedPositions.load.mockRejectedValue(new Error('timeout'));
+  await leads(true);
+  const errorsAfter = async (durationMs) => {
+    for (let ms = 0; ms < durationMs; ms += EXPORTERS_RETRY_MS) await clock.pass(EXPORTERS_RETRY_MS);
+    return logger.error.mock.calls.map(([, line]) => line);
+  };
+
+  expect(await errorsAfter(EXPORTERS_ERROR_MS - EXPORTERS_RETRY_MS)).toEqual([]);
+  expect(await errorsAfter(EXPORTERS_ERROR_MS)).toEqual(containing('do not start: Error: timeout'));
 });
 
 it('suspended exporters forget their positions, and stay closed until they are resumed without a gap', async () => {
