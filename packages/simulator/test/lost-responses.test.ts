@@ -14,6 +14,7 @@ import { SimulatedProcess } from '../src/simulated-process.js';
 const NODE_IDS = [0, 1, 2];
 const START = { bpmnProcessId: 'order' };
 const AWAITED = { ...START, requestTimeout: 600_000 };
+const ELECTION_TIMEOUT_MS = 2500;
 const QUIET = { error: () => undefined, warn: () => undefined, info: () => undefined };
 
 /** Runs a story in a cluster with one partition. Faults hit the gateway of `client`, and not that of `other`. */
@@ -45,6 +46,7 @@ async function inCluster(story, hearing = (channel) => channel) {
       records.filter((each) => each.recordType === type && `${each.valueType} ${each.intent}` === kind)
         .length,
     loseResponses: () => network.cut(brokers.processes[leaderId()], gateway),
+    loseRequests: () => network.cut(gateway, brokers.processes[leaderId()]),
     heal: () => network.heal(),
     killLeader: () => brokers.processes[leaderId()].kill(),
     /** Compacts all that the log has by now, as an operator's snapshots would. */
@@ -84,6 +86,51 @@ test('a start whose response is lost with its leader gets the key of its one ins
     expect(await started).toMatchObject({ processInstanceKey });
     expect(count('PROCESS_INSTANCE_CREATION CREATE', 'COMMAND')).toBe(1);
   }));
+
+test.each([0, 20, 200])(
+  'a call is answered within half a second of a failover, although no read of a replica is, after %i starts',
+  (starts) =>
+    inCluster(async ({ client, other, brokers, loseResponses, leaderId, sleep }) => {
+      await Promise.all(Array.from({ length: starts }, () => other.createProcessInstance(START)));
+      await sleep(5000);
+      loseResponses();
+      const started = client.createProcessInstance(START);
+      await sleep(100);
+      const [stream] = brokers.streams;
+      stream.faults = { ...stream.faults, lostReads: 1 };
+      brokers.processes[leaderId()].hang();
+
+      const tooLate = sleep(ELECTION_TIMEOUT_MS + 500).then(() => 'too late');
+      expect(await Promise.race([started, tooLate])).toMatchObject(START);
+    }),
+);
+
+test.each([
+  ['its requests', ['loseRequests']],
+  ['its responses', ['loseResponses']],
+  ['both', ['loseRequests', 'loseResponses']],
+])('each streamed job runs once, although its gateway loses %s for 15 seconds', (_, losses) =>
+  inCluster(async (scene) => {
+    const { client, other, sleep, count } = scene;
+    const runs = [];
+    const worker = { type: 'pay', stream: true, timeoutMs: 3_600_000, onError: () => undefined };
+    const handler = async ({ key }) => {
+      runs.push(key);
+      await sleep(20_000);
+    };
+    client.openWorker({ ...worker, autoComplete: true, handler });
+    await sleep(1000);
+    for (const loss of losses) scene[loss]();
+    for (let started = 0; started < 20; started++) {
+      await other.createProcessInstance(START);
+      await sleep(750);
+    }
+    scene.heal();
+    while (count('JOB COMPLETED') < 20) await sleep(1000);
+
+    expect(runs).toHaveLength(20);
+  }),
+);
 
 test('a lost rejection is the same as any other', () =>
   inCluster(async ({ client, other, loseResponses, killLeader, sleep, count }) => {

@@ -171,7 +171,11 @@ export class ClusterBus implements Bus, CommandTarget {
     this.#stopWatching();
     this.#lostJobs.close();
     this.#requests.close();
-    for (const { channel } of [...this.#peers.values()]) channel.close();
+    for (const { channel, client } of [...this.#peers.values()]) {
+      // A job that has arrived keeps its lease unless the broker hears that no worker took it.
+      client.flush();
+      channel.close();
+    }
   }
 
   #routeTo(partitionId: number, leader: PartitionLeader | undefined): Route | undefined {

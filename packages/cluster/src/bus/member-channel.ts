@@ -19,7 +19,7 @@ export class MemberChannel implements Channel {
   #received = 0;
   #isOpener = false;
   #isClosed = false;
-  isReopened: Promise<boolean> | undefined;
+  isSilent: (() => boolean) | undefined;
 
   /**
    * Creates one end of a channel.

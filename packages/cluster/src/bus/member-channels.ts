@@ -4,6 +4,7 @@
  *     call.<to>.<from>.<number>             frames from the side that has opened the channel
  *     answer.<to>.<from>.<number>           frames from the other side
  *     lost.<to>.<from>.<number>.<sent>      the notice that a `call` frame had no subscriber
+ *     unheard.<to>.<from>.<number>.<sent>   the same for an `answer` frame
  *
  * Invariant: a process has at most one channel from each other process, and takes no frame of an older channel after a newer one
  * has opened. So a request arrives before any inquiry about it, or never (ADR 120).
@@ -25,10 +26,9 @@ export interface MemberChannelsOptions {
   readonly onWork?: () => void;
 }
 
-/** The newest channel that another process has opened. It is kept after it has closed, until that process counts as gone. */
+/** The newest channel that another process has opened. */
 interface Accepted {
   readonly channel: MemberChannel;
-  readonly settleReopened: (isReopened: boolean) => void;
   heardMs: number;
 }
 
@@ -62,12 +62,8 @@ export class MemberChannels {
    * directions, because a peer sends frames only while it receives this broker's heartbeats.
    */
   get links(): readonly string[] {
-    const { member, runtime } = this.options;
-    const nowMs = runtime.monotonicMs();
-    const live = [...this.#accepted].filter(
-      ([, { channel, heardMs }]) => !channel.isClosed && nowMs - heardMs < GONE_AFTER_MS,
-    );
-    return [...new Set([member, ...live.map(([other]) => other)])];
+    const live = [...this.#accepted].filter(([, accepted]) => !this.#isSilent(accepted));
+    return [...new Set([this.options.member, ...live.map(([other]) => other)])];
   }
 
   /** Accepts the channels that other processes open. Call this before announcing this process to them. */
@@ -75,6 +71,10 @@ export class MemberChannels {
     const { member, channel } = this.options;
     this.#subscriptions.push(
       channel.subscribe(`call.${member}.>`, ({ subject, bytes }) => this.#called(subject, bytes, listener)),
+      channel.subscribe(`unheard.${member}.>`, ({ subject, isUndelivered = false }) => {
+        const { other, number, sent } = endsOf(subject);
+        if (isUndelivered) this.#acceptedAs(other, number)?.channel.undelivered(Number(sent));
+      }),
     );
   }
 
@@ -101,29 +101,31 @@ export class MemberChannels {
   close(): void {
     this.#timer?.cancel();
     for (const channel of [...this.#opened.values()]) channel.close();
-    for (const other of [...this.#accepted.keys()]) this.#end(other, false);
+    for (const { channel } of [...this.#accepted.values()]) channel.close();
     for (const unsubscribe of this.#subscriptions) unsubscribe();
   }
 
   #called(subject: string, frame: Uint8Array, accept: (channel: Channel) => void): void {
     const { other, number } = endsOf(subject);
     const { member, runtime, channel: cluster } = this.options;
-    const answer = (bytes: Uint8Array) => cluster.publish(`answer.${other}.${member}.${number}`, bytes);
+    const answer = (bytes: Uint8Array, sent = 0) =>
+      cluster.publish(
+        `answer.${other}.${member}.${number}`,
+        bytes,
+        hasContent(bytes) ? `unheard.${member}.${other}.${number}.${sent}` : undefined,
+      );
     if (isOpening(frame) && Number(number) > (this.#newestNumbers.get(other) ?? 0)) {
-      this.#end(other, true);
+      this.#accepted.get(other)?.channel.close();
       this.#newestNumbers.set(other, Number(number));
       const channel = new MemberChannel(answer, (error) => this.#unreadable(other, error));
-      channel.isReopened = new Promise((settleReopened) => {
-        this.#accepted.set(other, { channel, settleReopened, heardMs: 0 });
-      });
+      const opened = { channel, heardMs: 0 };
+      this.#accepted.set(other, opened);
+      channel.isSilent = () => this.#isSilent(opened);
+      channel.onClosed(() => this.#accepted.delete(other));
       accept(channel);
     }
-    const accepted = this.#accepted.get(other);
-    if (
-      accepted === undefined ||
-      accepted.channel.isClosed ||
-      Number(number) !== this.#newestNumbers.get(other)
-    ) {
+    const accepted = this.#acceptedAs(other, number);
+    if (accepted === undefined) {
       if (!isClosing(frame)) answer(closingFrame());
       return;
     }
@@ -132,11 +134,13 @@ export class MemberChannels {
     accepted.channel.receive(frame);
   }
 
-  #end(other: string, isReopened: boolean): void {
-    const accepted = this.#accepted.get(other);
-    this.#accepted.delete(other);
-    accepted?.channel.close();
-    accepted?.settleReopened(isReopened);
+  /** Returns another process's channel of that number, if it is open. */
+  #acceptedAs(other: string, number: string): Accepted | undefined {
+    return Number(number) === this.#newestNumbers.get(other) ? this.#accepted.get(other) : undefined;
+  }
+
+  #isSilent({ heardMs }: Accepted): boolean {
+    return this.options.runtime.monotonicMs() - heardMs >= GONE_AFTER_MS;
   }
 
   #unreadable(other: string, error: unknown): void {
@@ -149,8 +153,8 @@ export class MemberChannels {
   #tick(): void {
     const { runtime } = this.options;
     this.sendSignsOfLife();
-    for (const [other, { heardMs }] of [...this.#accepted]) {
-      if (runtime.monotonicMs() - heardMs > CHANNEL_SILENCE_MS) this.#end(other, false);
+    for (const { channel, heardMs } of [...this.#accepted.values()]) {
+      if (runtime.monotonicMs() - heardMs > CHANNEL_SILENCE_MS) channel.close();
     }
     this.#timer = afterAligned(runtime, CHANNEL_SIGN_MS, () => this.#tick());
   }

@@ -32,7 +32,12 @@ export class LeaderRequests {
   }
 
   /** Rejects after the timeout, or as soon as no response can come. An append may be stored all the same. */
-  send(subject: string, bytes: Payload, headers: MsgHdrs | undefined, timeoutMs: number): Promise<Uint8Array> {
+  send(
+    subject: string,
+    bytes: Payload,
+    headers: MsgHdrs | undefined,
+    timeoutMs: number,
+  ): Promise<Uint8Array> {
     return new Promise((resolve, reject) => {
       this.#sent += 1;
       const reply = `${this.#inbox}.${this.#sent}`;

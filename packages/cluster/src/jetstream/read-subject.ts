@@ -61,7 +61,10 @@ export function readFromLeader(
 }
 
 /** Converts the leader's response to `STREAM.MSG.GET` to an entry, or to undefined if there is no such message. */
-export async function entryOfLeader(stream: string, response: Promise<JsonObject>): Promise<StreamEntry | undefined> {
+export async function entryOfLeader(
+  stream: string,
+  response: Promise<JsonObject>,
+): Promise<StreamEntry | undefined> {
   try {
     const { message } = await response;
     if (!isObject(message)) throw new Error(`Stream ${stream} did not respond with a message.`);

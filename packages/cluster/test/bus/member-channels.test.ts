@@ -2,7 +2,6 @@
 import { VirtualRuntime } from '@grevy/runtime';
 import { expect, test } from 'vitest';
 import { MemberChannels } from '../../src/bus/member-channels.js';
-import { CHANNEL_SIGN_MS, CHANNEL_SILENCE_MS } from '../../src/limits.js';
 
 /** Returns a gateway whose frames reach a broker only when the test delivers them. */
 function gatewayAndBroker() {
@@ -21,16 +20,13 @@ function gatewayAndBroker() {
       return () => undefined;
     },
   });
-  const [accepted, received] = [[], []];
-  broker.accept((channel) => {
-    accepted.push(channel);
-    channel.onBytes(([byte]) => received.push(byte));
-  });
+  const received = [];
+  broker.accept((channel) => channel.onBytes(([byte]) => received.push(byte)));
   const framesOf = (byte) => {
     gateway.open('broker').send(Uint8Array.of(byte));
     return sent.splice(0);
   };
-  return { runtime, accepted, received, framesOf, deliver: (frames) => frames.forEach(deliver) };
+  return { received, framesOf, deliver: (frames) => frames.forEach(deliver) };
 }
 
 test.each([0, 1])(
@@ -44,12 +40,3 @@ test.each([0, 1])(
     expect(received).toEqual([2]);
   },
 );
-
-test('a channel counts as reopened if a newer one follows, and not if its process falls silent', async () => {
-  const { runtime, accepted, framesOf, deliver } = gatewayAndBroker();
-  deliver([...framesOf(1), ...framesOf(2)]);
-
-  runtime.advance(CHANNEL_SILENCE_MS + 2 * CHANNEL_SIGN_MS);
-
-  expect(await Promise.all(accepted.map(({ isReopened }) => isReopened))).toEqual([true, false]);
-});

@@ -3,8 +3,8 @@
  *
  * Invariants:
  * 1. Every request gets a response, unless the client has forgotten it or has disconnected.
- * 2. Every push is acknowledged once. When the channel closes, the jobs in flight count as not taken, unless their gateway comes
- * back and yields those itself that it has not got.
+ * 2. Every push is acknowledged once. When the channel closes, the jobs in flight count as not taken. In a cluster, those that may
+ * have arrived count as taken instead, and their gateway yields the ones that it has not got (ADR 120).
  */
 import type { BatchReader } from '../codec/batch-reader.js';
 import type { BatchWriter } from '../codec/batch-writer.js';
@@ -53,12 +53,20 @@ interface Push {
   readonly job: PushedJob;
 }
 
+interface OpenPush {
+  readonly answer: (isTaken: boolean) => void;
+  /** Whether a worker may go on with the job although the channel has closed. */
+  readonly outlivesChannel: boolean;
+  /** The number of the earliest packet that can contain the job; infinite until it is sent. */
+  leftWith: number;
+}
+
 export class BusServer {
   readonly #outbox: Outbox;
   /** Maps the client's request ids to the partitions' request ids. */
   readonly #requests = new Map<number, number>();
   readonly #streams = new Map<number, JobStreamHandle>();
-  readonly #pushes = new PassingValues<(isTaken: boolean) => void>();
+  readonly #pushes = new PassingValues<OpenPush>();
   readonly #topology;
   readonly #commands;
   readonly #answers;
@@ -67,8 +75,6 @@ export class BusServer {
   /** The pairs of partition and job type whose announcement is queued for the end of this turn. */
   readonly #announced = new Set<string>();
   #lastPushId = 0;
-  /** Whether the client's streams have a `gatewayId`. */
-  #yieldsLostJobs = false;
 
   constructor(
     private readonly channel: Channel,
@@ -87,6 +93,8 @@ export class BusServer {
     this.#pushedJobs = this.#outbox.queue<Push>(
       'pushed-jobs',
       (writer, { id, streamId, job }, index) => {
+        const push = this.#pushes.get(id);
+        if (push !== undefined) push.leftWith = this.#outbox.sends;
         writeEntry(writer, id);
         writer.writeUnsigned(streamId);
         writeResponse(writer, { valueType: 'JOB', intent: 'CREATED', key: job.key, value: job.job }, index);
@@ -106,7 +114,7 @@ export class BusServer {
       },
     );
     channel.onBytes((bytes) => this.#receive(bytes));
-    channel.onClosed(() => this.#closed());
+    channel.onClosed((arrived) => this.#closed(arrived));
   }
 
   /** Announces available jobs, at most once per turn for each job type and partition. */
@@ -184,35 +192,32 @@ export class BusServer {
   }
 
   #openStream(streamId: number, spec: JobStreamSpec): void {
-    this.#yieldsLostJobs ||= spec.gatewayId !== undefined;
+    const outlivesChannel = this.channel.isSilent !== undefined && spec.isPollSubscription !== true;
     const handle = this.served.openJobStream(spec, (job, answer) => {
-      if (this.#outbox.isClosed) {
+      // A silent gateway may be lost, and each job that is sent to it would then wait for its timeout.
+      if (this.#outbox.isClosed || this.channel.isSilent?.() === true) {
         answer(false);
         return;
       }
       const id = (this.#lastPushId = nextId(this.#lastPushId, this.#pushes));
-      this.#pushes.add(id, answer);
+      this.#pushes.add(id, { answer, outlivesChannel, leftWith: Infinity });
       this.#pushedJobs.push({ id, streamId, job });
     });
     this.#streams.set(streamId, handle);
   }
 
   #pushAnswered(id: number, isTaken: boolean): void {
-    this.#pushes.take(id)?.(isTaken);
+    this.#pushes.take(id)?.answer(isTaken);
   }
 
-  #closed(): void {
+  #closed(arrived = Infinity): void {
     this.#outbox.close();
     for (const stream of this.#streams.values()) stream.close();
     this.#streams.clear();
     for (const id of this.#requests.keys()) this.#forget(id);
-    const answerAll = (isTaken: boolean): void => {
-      for (const id of this.#pushes.ids()) this.#pushAnswered(id, isTaken);
-    };
     // A job in flight may have reached a worker although its acknowledgement was lost, and only the gateway knows that.
-    if (this.#yieldsLostJobs && this.channel.isReopened !== undefined)
-      void this.channel.isReopened.then(answerAll);
-    else answerAll(false);
+    for (const [id, { outlivesChannel, leftWith }] of this.#pushes.entries())
+      this.#pushAnswered(id, outlivesChannel && leftWith < arrived);
   }
 }
 

@@ -16,8 +16,8 @@ export interface Channel {
    */
   onClosed(listener: (arrived?: number) => void): void;
   /**
-   * Resolves to true when the other side has opened a new channel in place of this one, or to false when it counts as gone. Only a
-   * channel that a member of a cluster has accepted has this.
+   * Returns whether the other side has not been heard lately. Only a channel that a member of a cluster has accepted has this,
+   * because only there can the other side be cut off and still be running.
    */
-  readonly isReopened?: Promise<boolean> | undefined;
+  readonly isSilent?: (() => boolean) | undefined;
 }

@@ -20,6 +20,8 @@ const START_MS = 1_700_000_000_000;
 const FAULTS = 6;
 /** The longest time that a fault lasts. With the failover after it, a partition has no leader for less than a deadline. */
 const LONGEST_FAULT_MS = 5000;
+/** A cut that outlasts the silence after which a broker closes a gateway's channel, and still ends before a deadline. */
+const LONG_CUT_MS = 12_000;
 /** The time between two faults, in which the cluster recovers. */
 const CALM_MS = 6000;
 const LONGEST_RUN_MS = 600_000;
@@ -158,19 +160,30 @@ class SimulatedFailovers {
     const nodeId = this.#leaderOf(partitionId) ?? this.#any(this.#victims);
     const broker = this.#any(brokers.processes.slice(nodeId, nodeId + 1));
     const { process: gateway } = this.#any(this.#gateways.filter(({ process }) => process !== broker));
-    const cut = async (longestMs: number) => {
+    const { process: standalone } = this.#any(
+      this.#gateways.filter(({ process }) => !brokers.processes.includes(process)),
+    );
+    const cut = async (durationMs: number, from = gateway) => {
       const [isForward, isBackward] = this.#any([
         [true, false],
         [false, true],
         [true, true],
       ]);
-      if (isForward) network.cut(gateway, broker);
-      if (isBackward) network.cut(broker, gateway);
-      await this.#pause(longestMs);
+      if (isForward) network.cut(from, broker);
+      if (isBackward) network.cut(broker, from);
+      await this.#outside.sleep(durationMs);
       network.heal();
     };
     return {
       kill: () => this.#restart(nodeId),
+      'a lost machine': async () => {
+        for (const stream of brokers.streams) stream.faults = { ...stream.faults, lostReads: 1 / 3 };
+        this.#any(brokers.streams).elect(this.#upTo(3000));
+        broker.hang();
+        await this.#outside.sleep(LONGEST_FAULT_MS);
+        await this.#restart(nodeId);
+        for (const stream of brokers.streams) stream.faults = { ...stream.faults, lostReads: 0 };
+      },
       'kill of all': () => Promise.all(this.#victims.map((each) => this.#restart(each))),
       'two failovers in a row': async () => {
         const first = this.#restart(nodeId);
@@ -192,7 +205,7 @@ class SimulatedFailovers {
         network.heal();
       },
       'appends that arrive after the kill': async () => {
-        for (const stream of brokers.streams) stream.delaysMs.set(broker, this.#runtime.random() * 1000);
+        for (const stream of brokers.streams) stream.delaysMs.set(broker, this.#upTo(1000));
         await this.#pause(1000);
         await this.#restart(nodeId);
       },
@@ -204,18 +217,18 @@ class SimulatedFailovers {
         await restarted;
       },
       'kill behind a cut': () =>
-        Promise.all([cut(1500), this.#pause(1000).then(() => this.#restart(nodeId))]),
-      'a cut between a gateway and a leader': () => cut(LONGEST_FAULT_MS),
+        Promise.all([cut(this.#upTo(1500)), this.#pause(1000).then(() => this.#restart(nodeId))]),
+      'a cut between a gateway and a leader': () => cut(this.#upTo(LONGEST_FAULT_MS)),
+      'a gateway that is cut off for long': () => cut(LONG_CUT_MS, standalone),
       'lost messages': async () => {
-        for (let count = 0; count < 8; count += 1) await cut(60).then(() => this.#pause(500));
+        for (let count = 0; count < 8; count += 1) await cut(this.#upTo(60)).then(() => this.#pause(500));
       },
       'a transfer': async () => {
         await this.#restart(nodeId);
         await this.#pause(LONGEST_FAULT_MS);
         brokers.rebalance(this.#any([0, 1, 2]));
       },
-      'an election in the stream': async () =>
-        this.#any(brokers.streams).elect(this.#runtime.random() * 3000),
+      'an election in the stream': async () => this.#any(brokers.streams).elect(this.#upTo(3000)),
     };
   }
 
@@ -232,7 +245,11 @@ class SimulatedFailovers {
   }
 
   #pause(longestMs: number): Promise<void> {
-    return this.#outside.sleep(this.#runtime.random() * longestMs);
+    return this.#outside.sleep(this.#upTo(longestMs));
+  }
+
+  #upTo(longestMs: number): number {
+    return this.#runtime.random() * longestMs;
   }
 
   #any<T>(choices: readonly T[]): T {
