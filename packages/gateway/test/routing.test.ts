@@ -10,6 +10,10 @@ import { ScriptedBus, topologyOf } from '@grevy/test-support/gateway/scripted-bu
 const CREATE = { bpmnProcessId: 'order', version: -1 };
 const COMPLETE = { jobKey: '2251799813685250' };
 const ACCEPTED = jobAnswer(makeKey(1, 2));
+const PUBLISHED = {
+  kind: 'accepted' as const,
+  record: { valueType: 'MESSAGE', intent: 'PUBLISHED', key: makeKey(1, 2), value: {} },
+};
 const SIGNALLED = {
   kind: 'accepted' as const,
   record: {
@@ -271,11 +275,28 @@ describe('commands for one partition', () => {
   });
 });
 
+test.each([
+  ['CreateProcessInstance', CREATE, () => created()],
+  ['PublishMessage', { name: 'm', correlationKey: 'k1' }, () => PUBLISHED],
+])('%s waits until a starting gateway hears a broker', async (rpc, request, script) => {
+  const bus = Object.assign(new ScriptedBus(), { script });
+  bus.setTopology(undefined);
+  const { client } = await givenGateway({ bus });
+  const lookups = bus.topologyLookups;
+
+  const call = client.call(rpc, request);
+  await until(() => bus.topologyLookups > lookups);
+  bus.setTopology(topologyOf(1));
+  await call;
+
+  expect(bus.commands).toHaveLength(1);
+});
+
 describe('messages', () => {
-  test('need a topology', async () => {
+  test('need a topology in time', async () => {
     const bus = new ScriptedBus();
     bus.setTopology(undefined);
-    const { client } = await givenGateway({ bus });
+    const { client } = await givenGateway({ bus, settings: { requestTimeoutMs: 50 } });
 
     const error = await client.failure('PublishMessage', { name: 'm', correlationKey: 'k1' });
 

@@ -48,13 +48,12 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
       inbound,
       ...tool,
     });
-    const outcome = await commands
-      .sendTo(commands.partitionOfMessage(correlationKey), command, caller)
-      .catch((error: unknown) => {
-        throw error instanceof RejectionError && error.rejectionType === 'NOT_FOUND'
-          ? notFound(error.reason)
-          : error;
-      });
+    const partitionId = await commands.partitionOfMessage(correlationKey, caller);
+    const outcome = await commands.sendTo(partitionId, command, caller).catch((error: unknown) => {
+      throw error instanceof RejectionError && error.rejectionType === 'NOT_FOUND'
+        ? notFound(error.reason)
+        : error;
+    });
     if (outcome.intent === 'NOT_CORRELATED') throw notFound(noSubscriptionReason(request));
     return outcome.value;
   },

@@ -90,8 +90,8 @@ export const importMessages = administratorCommand(
       entries,
       (_entry, index) => index,
       caller,
-      (entry) => {
-        const partitionId = services.commands.partitionOfMessage(correlationKeyOfEntry(entry));
+      async (entry) => {
+        const partitionId = await services.commands.partitionOfMessage(correlationKeyOfEntry(entry), caller);
         return send(partitionId, 'MESSAGE', { bundleId, messages: asItems([entry]) }, caller, services);
       },
     );

@@ -39,7 +39,8 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
         businessId,
         inbound,
       });
-      const { key } = await commands.sendTo(commands.partitionOfMessage(correlationKey), command, caller);
+      const partitionId = await commands.partitionOfMessage(correlationKey, caller);
+      const { key } = await commands.sendTo(partitionId, command, caller);
       return { key, tenantId };
     },
   };

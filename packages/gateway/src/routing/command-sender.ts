@@ -32,7 +32,7 @@ import type { GrpcError } from '../grpc/status.js';
 import { DISTRIBUTION_WAIT_MS, FIRST_RESEND_PAUSE_MS, MAX_RESEND_PAUSE_MS } from '../limits.js';
 import { type GatewayObserver, type UnsentReason, requestTypeOf } from '../observer.js';
 import type { Tenants } from '../tenants.js';
-import { type Partitions, eligiblePartitionsFrom, mayExist } from './partitions.js';
+import { type Partitions, type RoutingTable, eligiblePartitionsFrom, mayExist } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './backpressure-queue.js';
 import { ANY_PARTITION, type Flow, WaitingCommands } from './waiting-commands.js';
@@ -171,10 +171,10 @@ export class CommandSender {
 
   /**
    * Returns the partition that owns a correlation key.
-   * @throws GrpcError while the number of partitions is unknown
+   * @throws GrpcError if the number of partitions stays unknown until the request timeout
    */
-  partitionOfMessage(correlationKey: string): number {
-    const table = this.partitions.lastKnown();
+  async partitionOfMessage(correlationKey: string, caller: Caller): Promise<number> {
+    const table = this.partitions.lastKnown() ?? (await this.#tableBy(this.#deadline(), caller));
     if (table === undefined) throw noTopologyForMessage(correlationKey);
     return table.ownerOf(correlationKey);
   }
@@ -216,14 +216,8 @@ export class CommandSender {
     let refused: RefusedCommand | undefined;
     let pauseMs = FIRST_RESEND_PAUSE_MS;
     for (;;) {
-      const table = this.partitions.current();
+      const table = this.partitions.current() ?? (await this.#tableBy(deadline, caller));
       if (table === undefined) {
-        // A gateway that has known its brokers may have lost them only for a failover.
-        const restMs = deadline - this.runtime.monotonicMs();
-        if (this.partitions.lastKnown() !== undefined && restMs > 0 && !caller.gone) {
-          await this.#waiting.leaderChange(restMs);
-          if (!caller.gone) continue;
-        }
         this.#notSent(NO_PARTITION, command, 'NO_TOPOLOGY');
         throw noTopologyForCreate();
       }
@@ -334,6 +328,17 @@ export class CommandSender {
     return isTimeout && this.partitions.current()?.hasLeader(partitionId) !== true
       ? leaderLost(partitionId)
       : outcome;
+  }
+
+  /** Waits until the gateway, which may be starting, hears a broker. Returns undefined after the deadline, or if the caller has gone. */
+  async #tableBy(deadline: number, caller: Caller): Promise<RoutingTable | undefined> {
+    while (!caller.gone) {
+      const table = this.partitions.current();
+      const restMs = deadline - this.runtime.monotonicMs();
+      if (table !== undefined || restMs <= 0) return table;
+      await this.#waiting.leaderChange(restMs);
+    }
+    return undefined;
   }
 
   /** Waits until the partition has a leader. */
