@@ -79,6 +79,8 @@ export interface GatewayCore {
   readonly calls: GatewayCalls;
   /** The current numbers of open polls and job streams. */
   readonly load: GatewayLoad;
+  /** Hands out no more jobs, and waits a few seconds for the results of those that workers still have. All other calls go on. */
+  drainJobs(): Promise<void>;
   /**
    * Refuses new calls (UNAVAILABLE), ends waiting polls and streams, and waits up to `graceMs` for the other calls.
    * @param connectionsClosed closes the network connections, and resolves when their calls have ended
@@ -122,6 +124,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     jobSecrets,
     longPolling.feeds,
+    longPolling.outstanding,
     observer,
     traceContextAdder(settings.tracing),
   );
@@ -191,6 +194,11 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
         return jobStreams.sharedStreams;
       },
       waitingPollsByType: () => longPolling.waitingByType(),
+    },
+    drainJobs() {
+      longPolling.stopHandingOut();
+      jobStreams.stopHandingOut();
+      return longPolling.outstanding.drained();
     },
     async close(graceMs, connectionsClosed) {
       closing = true;

@@ -24,10 +24,10 @@ export interface GatewayOptions extends GatewayCoreOptions {
   readonly isPartOfServer?: boolean;
 }
 
-export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 'load'> {
+export interface GatewayHandle extends Pick<GatewayCore, 'services' | 'calls' | 'load' | 'drainJobs'> {
   /** The address that the gateway listens on, with the port that was actually bound. */
   readonly address: { readonly host: string; readonly port: number };
-  /** Reports that the whole server has started. The health service answers SERVING from then until `close`. */
+  /** Reports that the whole server has started. The health service answers SERVING from then until `drainJobs` or `close`. */
   reportServing(): void;
   /** Replaces the TLS keys for new connections, for example before a certificate expires. Open connections keep the old keys. */
   replaceTlsKeys(keys: TlsKeys): void;
@@ -100,6 +100,10 @@ export async function startGateway(options: GatewayOptions): Promise<GatewayHand
     reportServing: () => health.serve(),
     replaceTlsKeys,
     tlsKeys: () => servedKeys,
+    drainJobs() {
+      health.close();
+      return gateway.drainJobs();
+    },
     close: (graceMs, othersClosed) => (closed ??= close(graceMs, othersClosed)),
   };
 }

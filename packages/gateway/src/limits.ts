@@ -572,3 +572,12 @@ export const MAX_OPEN_STEP_WAITS = 8_000;
 
 /** The longest timeout of a request that waits for an instance's next step, in ms. */
 export const MAX_STEP_WAIT_MS = 3_600_000;
+
+/** The most jobs without a result that a gateway remembers, so that it can wait for them before it stops. It forgets the oldest. */
+export const MAX_OUTSTANDING_JOBS = 10_000;
+
+/**
+ * Before it stops, a gateway waits for the results of its jobs for `maxMs`, or until no job has ended for `stalledMs`. That leaves
+ * time for the rest of the stop within the ten seconds that Docker allows. It asks the partitions about the jobs every `checkMs`.
+ */
+export const JOB_DRAIN = { maxMs: 6_000, stalledMs: 3_000, checkMs: 50 } as const;

@@ -73,7 +73,7 @@ describe('open polls', () => {
 describe('open job streams', () => {
   test('one more than the limit is refused', { tags: 'long' }, () => {
     const feeds = { add: () => () => undefined, reported: () => undefined };
-    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME, NO_SECRETS, feeds);
+    const streams = new ClientJobStreams(new ScriptedBus(), SYSTEM_RUNTIME, NO_SECRETS, feeds, new Set());
     const errors: GrpcError[] = [];
     const spec = { jobType: 'work', worker: 'w', timeoutMs: 1, fetchVariables: [], tenantIds: [] };
     const newClient = () => ({

@@ -46,6 +46,7 @@ function given(timeoutMs = 60_000) {
     runtime,
     { activated: () => undefined, inject: async (job) => job },
     feeds,
+    new Set(),
   );
   const join = () => {
     const client = newClient();

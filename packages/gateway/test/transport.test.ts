@@ -440,7 +440,7 @@ test.skipIf(!hasIpv6)('0.0.0.0 means the addresses of IPv6, too', async () => {
 });
 
 describe('closing', () => {
-  test('waits for open calls, and ends polls and streams with UNAVAILABLE', async () => {
+  test('waits for open calls, ends polls without jobs, and streams with UNAVAILABLE', async () => {
     const { bus, client, gateway } = await givenGateway();
     let answer: (() => void) | undefined;
     bus.script = ({ valueType }) =>
@@ -458,7 +458,7 @@ describe('closing', () => {
     const endings = [await poll.ended, await stream.ended];
     answer?.();
 
-    expect(endings.map(({ code }) => code)).toEqual([status.UNAVAILABLE, status.UNAVAILABLE]);
+    expect(endings.map(({ code }) => code)).toEqual([status.OK, status.UNAVAILABLE]);
     expect(await creation).toMatchObject({ bpmnProcessId: 'order' });
     await closed;
     expect(bus.jobStreams.size).toBe(0);

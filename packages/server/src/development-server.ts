@@ -39,7 +39,10 @@ export class DevelopmentServer {
     const { partitions } = options.broker ?? {};
     const exporting = { ...partitions?.exporting, forgetsMissing: true };
     const broker = { ...options.broker, partitions: { ...partitions, exporting } };
-    const running = await startListening({ ...options, gateway, broker }, (api) => served.push(api));
+    const running = await startListening(
+      { ...options, gateway, broker },
+      { onRestApi: (api) => served.push(api) },
+    );
     const [api] = served;
     if (api?.readModel !== undefined)
       return new DevelopmentServer(running, api, api.readModel, options.rest?.maskedVariables ?? []);

@@ -16,7 +16,7 @@ import { withRateLimitedLogs } from './logging/rate-limited-logs.js';
  */
 export function startEmbedded(options: EmbeddedOptions): Promise<EmbeddedServer> {
   return withRateLimitedLogs({ logger: options.logger ?? ERROR_OUTPUT }, ({ logger }) =>
-    assemble(new EngineBackend({ ...options, logger }), inProcessFrontend(options.gateway, logger)),
+    assemble(new EngineBackend({ ...options, logger }), inProcessFrontend(options, logger)),
   );
 }
 

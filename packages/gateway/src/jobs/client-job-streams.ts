@@ -17,6 +17,7 @@ import {
 } from '../limits.js';
 import { type JobSecrets, needsSecrets } from '../secrets/job-secrets.js';
 import { activatedJob } from './activated-job.js';
+import type { OutstandingJobs } from './outstanding-jobs.js';
 import type { PolledJob, PollRequest } from './poll.js';
 import { PushQueue } from './push-queue.js';
 import type { StreamFeeds } from './stream-feeds.js';
@@ -49,6 +50,7 @@ export class ClientJobStreams {
     private readonly runtime: Runtime,
     private readonly secrets: Pick<JobSecrets, 'activated' | 'inject'>,
     private readonly feeds: Pick<StreamFeeds, 'add' | 'reported'>,
+    private readonly outstanding: Pick<OutstandingJobs, 'add' | 'reported'>,
     private readonly observer?: GatewayObserver,
     private readonly addTraceContext = traceContextAdder(undefined),
   ) {}
@@ -108,13 +110,19 @@ export class ClientJobStreams {
     this.#unreported.get(jobKey)?.reported();
     this.#unreported.delete(jobKey);
     this.feeds.reported(jobKey);
+    this.outstanding.reported(jobKey);
+  }
+
+  /** Takes no more jobs from the brokers, and refuses new streams. Clients keep their streams, to read the jobs on their way. */
+  stopHandingOut(): void {
+    this.#closed = true;
+    for (const { handle } of this.#shared.values()) handle.close();
   }
 
   /** Ends all streams and refuses new ones. */
   close(): void {
-    this.#closed = true;
-    for (const { clients, queue, handle } of this.#shared.values()) {
-      handle.close();
+    this.stopHandingOut();
+    for (const { clients, queue } of this.#shared.values()) {
       for (const { client } of clients.splice(0)) client.fail(shuttingDown());
       queue.drain();
     }
@@ -137,6 +145,7 @@ export class ClientJobStreams {
 
   #prepareAndPush(queue: PushQueue, pushed: PushedJob, { timeoutMs }: JobStreamSpec): Promise<boolean> {
     this.secrets.activated(pushed);
+    this.outstanding.add(pushed.key);
     if (!needsSecrets(pushed)) return this.#push(queue, pushed, timeoutMs);
     // If `inject` yields no job, it has failed and has already returned the job to the broker. The result is then true (taken),
     // so that the job is not returned a second time.
@@ -159,6 +168,7 @@ export class ClientJobStreams {
   }
 
   async #deliverPolled(client: StreamedClient, { key, job, businessId }: PolledJob): Promise<boolean> {
+    this.outstanding.add(key);
     if (client.unreported !== undefined) this.#unreported.set(key, client.unreported);
     const isDelivered = await client.deliver(activatedJob(key, job, businessId));
     this.observer?.jobPushed(isDelivered);

@@ -54,9 +54,8 @@ export class HeldJobs {
   }
 
   async #checkPartition(partitionId: number, jobs: readonly HeldJob[]): Promise<void> {
-    const outcome = await this.queries.send(partitionId, { jobKeys: jobs.map(({ key }) => key) });
-    const record = outcome.kind === 'accepted' ? outcome.record : undefined;
-    const activated = record?.valueType === 'JOB_QUEUE' ? new Set(record.value.jobKeys) : undefined;
+    const keys = jobs.map(({ key }) => key);
+    const activated = await this.queries.activatedAmong(partitionId, keys);
     for (const job of jobs) {
       // If the partition does not respond, assume that the job is activated until its lease expires.
       const isHeld = activated?.has(job.key) ?? this.runtime.monotonicMs() - job.sinceMs < job.leaseMs;

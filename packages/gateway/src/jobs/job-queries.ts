@@ -7,6 +7,7 @@ import {
   type CommandFailureCode,
   type CommandOutcome,
   type InputOf,
+  type Key,
   NO_KEY,
   type QueriedPoll,
   VALUE_TYPES,
@@ -60,7 +61,17 @@ export class JobQueries {
     return result;
   }
 
-  send(partitionId: number, query: Pick<InputOf<'JOB_QUEUE'>, 'jobKeys' | 'polls'>): Promise<CommandOutcome> {
+  /** Returns those of a partition's jobs that are activated, or undefined if the partition does not respond. */
+  async activatedAmong(partitionId: number, jobKeys: readonly Key[]): Promise<ReadonlySet<Key> | undefined> {
+    const outcome = await this.#send(partitionId, { jobKeys });
+    const record = outcome.kind === 'accepted' ? outcome.record : undefined;
+    return record?.valueType === 'JOB_QUEUE' ? new Set(record.value.jobKeys) : undefined;
+  }
+
+  #send(
+    partitionId: number,
+    query: Pick<InputOf<'JOB_QUEUE'>, 'jobKeys' | 'polls'>,
+  ): Promise<CommandOutcome> {
     const value = VALUE_TYPES.JOB_QUEUE.value.create({ tenantId: '', jobType: '', ...query });
     return this.bus.send(
       { partitionId, valueType: 'JOB_QUEUE', intent: 'QUERY', key: NO_KEY, value, authorizedTenants: [] },
@@ -74,7 +85,7 @@ export class JobQueries {
     await Promise.resolve();
     this.#unsent.delete(partitionId);
     const queries = [...batch.queries.values()];
-    const outcome = await this.send(partitionId, { polls: queries.map(({ poll }) => poll) });
+    const outcome = await this.#send(partitionId, { polls: queries.map(({ poll }) => poll) });
     if (outcome.kind === 'accepted' && outcome.record.valueType === 'JOB_QUEUE') {
       const withJobs = new Set(outcome.record.value.pollsToSend);
       queries.forEach((query, index) => query.resolve(withJobs.has(index) ? 'jobs' : 'none'));

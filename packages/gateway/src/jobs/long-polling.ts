@@ -5,7 +5,7 @@
  */
 import type { Bus, Runtime } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { clientGone, shuttingDown, tooManyPolls, unexpected } from '../errors.js';
+import { clientGone, tooManyPolls, unexpected } from '../errors.js';
 import { MAX_OPEN_POLLS, MIN_LONG_POLL_MS, PROBE_LEAD_MS } from '../limits.js';
 import type { Logger } from '../logger.js';
 import type { Partitions, PartitionTable } from '../routing/partitions.js';
@@ -17,6 +17,7 @@ import { HeldJobs } from './held-jobs.js';
 import { type Demand, JobLocator } from './job-locator.js';
 import { JobQueries } from './job-queries.js';
 import { LastAttempts } from './last-attempts.js';
+import { OutstandingJobs } from './outstanding-jobs.js';
 import type { UndeliveredJobs } from './undelivered-jobs.js';
 import { isOfStream, type Poll, type PollRequest } from './poll.js';
 import { PollQueue, type QueueDependencies } from './poll-queue.js';
@@ -28,6 +29,7 @@ import { SubscribedScopes } from './subscribed-scopes.js';
 export class LongPolling {
   readonly workers = new SeenWorkers();
   readonly feeds: StreamFeeds;
+  readonly outstanding: OutstandingJobs;
   readonly #lastAttempts: LastAttempts;
   readonly #rounds: ActivationRounds;
   readonly #locator: JobLocator;
@@ -40,9 +42,13 @@ export class LongPolling {
   /** The partition table as of the last topology change. */
   #table: PartitionTable | undefined;
   #open = 0;
+  #handsOutJobs = true;
   #closed = false;
   readonly #listener: PollListener = {
-    delivered: (request, jobs) => this.feeds.pollDelivered(request, jobs),
+    delivered: (request, jobs) => {
+      for (const { key } of jobs) this.outstanding.add(key);
+      this.feeds.pollDelivered(request, jobs);
+    },
     ended: (request, hasJobs) => {
       this.#open -= 1;
       this.feeds.pollEnded(request, hasJobs);
@@ -68,6 +74,7 @@ export class LongPolling {
       onFound: (scope) => this.#wake(scope),
     });
     this.#rounds = new ActivationRounds(bus, this.#locator, undelivered, secrets, settings, logger);
+    this.outstanding = new OutstandingJobs(queries, runtime);
     const heldJobs = new HeldJobs(queries, runtime);
     this.#lastAttempts = new LastAttempts(heldJobs, runtime, (scope) => this.#wake(scope));
     this.#subscribed = new SubscribedScopes(bus, runtime, {
@@ -79,7 +86,9 @@ export class LongPolling {
       runtime,
       runRound: (poll) => this.feeds.runBesideStreams(poll),
       firstWithJobs: (polls) => this.#firstWithJobs(polls),
-      onWaiting: (request) => this.#subscribed.pollWaits(request),
+      onWaiting: (request) => {
+        if (this.#handsOutJobs) this.#subscribed.pollWaits(request);
+      },
       onEmptied: (scope) => {
         this.#queues.delete(scope);
         this.#subscribed.lastPollEnded(scope);
@@ -120,7 +129,7 @@ export class LongPolling {
   /** Serves a request until it ends. Returns the function to call when its client disconnects. */
   serve(poll: Poll): () => void {
     if (this.#closed) {
-      poll.client.fail(shuttingDown());
+      poll.client.complete();
       return nothingToDo;
     }
     if (this.#open >= MAX_OPEN_POLLS) {
@@ -140,15 +149,24 @@ export class LongPolling {
     return () => stop();
   }
 
-  /** Ends all waiting requests and refuses new ones. Running activation rounds finish by themselves. */
-  close(): void {
-    this.#closed = true;
+  /**
+   * Activates no more jobs, although running activation rounds finish. Requests go on waiting, because their workers would only
+   * send them again.
+   */
+  stopHandingOut(): void {
+    this.#handsOutJobs = false;
     this.feeds.close();
     this.#lastAttempts.close();
     this.#locator.close();
     this.#subscribed.close();
+  }
+
+  /** Ends all waiting and later requests without jobs. An error would show in the logs of all workers at each upgrade. */
+  close(): void {
+    this.#closed = true;
+    this.stopHandingOut();
     for (const stop of this.#unsubscribe) stop?.();
-    for (const poll of this.#awaitingTopology.keys()) poll.client.fail(shuttingDown());
+    for (const poll of this.#awaitingTopology.keys()) poll.client.complete();
     this.#awaitingTopology.clear();
     for (const queue of this.#queues.values()) queue.close();
   }
@@ -168,6 +186,7 @@ export class LongPolling {
   }
 
   #firstWithJobs(polls: Iterable<Poll>): Poll | undefined {
+    if (!this.#handsOutJobs) return undefined;
     const [first] = polls;
     if (first === undefined || this.#mayHaveJobs(first.request, false)) return first;
     if (!this.#mayHaveJobs(first.request, true)) return undefined;
@@ -196,11 +215,11 @@ export class LongPolling {
 
   async #runRound(poll: Poll): Promise<RoundResult> {
     const table = this.partitions.current();
-    if (table === undefined) return { kind: 'empty', exhausted: false };
+    if (table === undefined || !this.#handsOutJobs) return { kind: 'empty', exhausted: false };
     try {
       const { request } = poll;
       const result = await this.#lastAttempts.during(request, (holdAlone) =>
-        this.#rounds.run(poll, table, holdAlone),
+        this.outstanding.during(this.#rounds.run(poll, table, holdAlone)),
       );
       // Long polls and job streams compete for the same jobs. An activation for a poll may leave jobs over for the streams and
       // vice versa, so wake the other kind of consumer.
@@ -224,7 +243,7 @@ export class LongPolling {
    */
   #offered(scope: PollRequest, partitionId: number): boolean {
     const queue = this.#queues.get(scope);
-    if (queue?.canWake !== true) return false;
+    if (queue?.canWake !== true || !this.#handsOutJobs) return false;
     this.#locator.locationsOf(scope).found(partitionId);
     queue.wake();
     return true;

@@ -5,7 +5,7 @@
  * Invariant: when a round ends and a partition may still have jobs, the next poll is woken, unless the partitions are overloaded.
  */
 import type { Runtime, Timer } from '@grevy/protocol';
-import { activationExhausted, clientGone, shuttingDown } from '../errors.js';
+import { activationExhausted, clientGone } from '../errors.js';
 import type { GrpcError } from '../grpc/status.js';
 import { MAX_WOKEN_POLLS_PER_TYPE } from '../limits.js';
 import type { RoundResult, RunRound } from './activation-round.js';
@@ -64,10 +64,10 @@ export class PollQueue {
     if (next !== undefined) this.#start(next);
   }
 
-  /** Ends the waiting polls now. A poll that is currently asking the partitions for jobs ends when they have answered. */
+  /** Ends the waiting polls now, without jobs. A poll that is currently asking the partitions for jobs ends when they have answered. */
   close(): void {
     this.#isClosed = true;
-    for (const poll of [...this.#waiting, ...this.#idle]) this.#end(poll, shuttingDown());
+    for (const poll of [...this.#waiting, ...this.#idle]) this.#end(poll);
   }
 
   #start(poll: Poll): void {
@@ -85,8 +85,7 @@ export class PollQueue {
     else if (result.kind === 'client-gone' || client.gone) this.#end(poll, clientGone());
     else if (isExhausted && this.dependencies.isLongPollingEnabled)
       this.#end(poll, activationExhausted(request.jobType));
-    else if (request.waitMs <= 0 || this.#timers.get(poll) === 'expired') this.#end(poll);
-    else if (this.#isClosed) this.#end(poll, shuttingDown());
+    else if (request.waitMs <= 0 || this.#timers.get(poll) === 'expired' || this.#isClosed) this.#end(poll);
     else this.#park(poll);
     if (!isExhausted) this.wake();
   }

@@ -8,7 +8,7 @@ import { gatewayOptionsOf } from './api-options.js';
 import type { Frontend, RunningBackend } from './assemble.js';
 
 export function inProcessFrontend(
-  settings: EmbeddedOptions['gateway'],
+  { gateway: settings, dataDirectory }: Pick<EmbeddedOptions, 'gateway' | 'dataDirectory'>,
   logger: Logger,
 ): Frontend<RunningBackend, Omit<EmbeddedServer, 'stop'>> {
   let gateway: ReturnType<typeof openGateway> | undefined;
@@ -19,6 +19,8 @@ export function inProcessFrontend(
       return Promise.resolve({ calls: gateway.calls, readModel: readModel && publicReadModel(readModel) });
     },
     async stopServing() {
+      // An engine without a data directory would lose the results anyway.
+      if (dataDirectory !== undefined) await gateway?.drainJobs();
       await gateway?.close(STOP_GRACE_MS);
     },
   };

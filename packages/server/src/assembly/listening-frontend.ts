@@ -16,6 +16,12 @@ import { gatewayOptionsOf, restOptionsOf } from './api-options.js';
 import type { Frontend } from './assemble.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
+/** What `grevy dev` needs from the frontend of its server. */
+export interface DevelopmentHooks {
+  /** Gets the parts behind the REST API, for callers in this process. */
+  onRestApi(api: RestApiOptions): void;
+}
+
 export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Server, 'stop'>> {
   #state: GatewayState = 'INITIAL';
   #endpoints: ReturnType<typeof managementEndpoints> | undefined;
@@ -29,7 +35,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     private readonly options: ServerOptions,
     private readonly backend: Pick<ServedBackend, 'managed' | 'hasBroker'>,
     private readonly steps: StepTimes,
-    private readonly onRestApi?: (api: RestApiOptions) => void,
+    private readonly development?: DevelopmentHooks,
   ) {}
 
   async openProbes(): Promise<void> {
@@ -75,7 +81,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
       };
       this.#rest = await this.steps.starting('rest', () => startRestApi(api));
       certificates.addClientPort('rest', this.#rest);
-      this.onRestApi?.(api);
+      this.development?.onRestApi(api);
     }
     // A server that was told to stop while it started is never ready.
     if (stopped?.aborted !== true) {
@@ -95,6 +101,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     this.#state = 'SHUTDOWN';
     const rest = this.#rest;
     const gateway = this.#gateway;
+    if (this.#needsJobResults) await gateway?.drainJobs();
     // REST connections are drained only if a signal stops the server, because remote clients may then be active. An embedding
     // program that calls `stop` should not have to wait for its own idle connections.
     if (this.options.stopped?.aborted === true) await rest?.drain(STOP_DRAIN_MS);
@@ -110,6 +117,12 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   async closeProbes(): Promise<void> {
     this.#endpoints?.close();
     await this.#management?.close();
+  }
+
+  /** A server without a data directory would lose the results anyway, and `grevy dev` releases abandoned jobs by itself. */
+  get #needsJobResults(): boolean {
+    const isDurable = !this.backend.hasBroker || this.options.dataDirectory !== undefined;
+    return isDurable && this.development === undefined;
   }
 
   async #startGateways(backend: RunningServedBackend): Promise<RunningGateways> {

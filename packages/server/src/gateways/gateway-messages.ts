@@ -42,12 +42,15 @@ export type ToGateway =
   | { readonly kind: 'log-level'; readonly level: LogLevel | undefined }
   /** Requests the gateway's metrics. The response has the same ID. */
   | { readonly kind: 'metrics'; readonly id: number }
+  /** Asks the gateway to hand out no more jobs, and to wait for the results of its jobs. It responds with `drained`. */
+  | { readonly kind: 'drain-jobs' }
   /** Asks the gateway to close, after which its process exits. */
   | { readonly kind: 'close'; readonly graceMs: number };
 
 export type FromGateway =
   | HistoryRequest
   | { readonly kind: 'serving' }
+  | { readonly kind: 'drained' }
   /** The last message that a gateway process sends. */
   | { readonly kind: 'closed' }
   | { readonly kind: 'start-failed'; readonly message: string }

@@ -57,6 +57,9 @@ class GatewayProcessMain {
       case 'history':
         this.#resourceHistory.receive(message);
         return;
+      case 'drain-jobs':
+        void this.#gateway?.drainJobs().then(() => tell({ kind: 'drained' }));
+        return;
       case 'close':
         void this.#close(message.graceMs);
     }

@@ -7,9 +7,9 @@ import { fork, type ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { Duplex } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import type { ConnectionTaker, Logger, SeenWorker } from '@grevy/gateway';
+import { type ConnectionTaker, JOB_DRAIN, type Logger, type SeenWorker } from '@grevy/gateway';
 import type { Bus, CommandTarget, ResourceHistory } from '@grevy/protocol';
-import { serveBus, SYSTEM_RUNTIME } from '@grevy/runtime';
+import { serveBus, SYSTEM_RUNTIME, withTimeout } from '@grevy/runtime';
 import { GATEWAY_END_MS } from '../limits.js';
 import {
   BUS_DESCRIPTOR,
@@ -36,6 +36,7 @@ export interface GatewayProcessOptions {
 export class GatewayProcess implements ConnectionTaker {
   readonly #process: ChildProcess;
   readonly #requests = new Map<number, (metrics: object[]) => void>();
+  readonly #drained = Promise.withResolvers<undefined>();
   /** Resolves when the process is gone. */
   readonly ended: Promise<void>;
   #lastRequestId = 0;
@@ -116,6 +117,13 @@ export class GatewayProcess implements ConnectionTaker {
     });
   }
 
+  /** See `GatewayCore.drainJobs`. A process that hangs is not waited for much longer than one that works. */
+  async drainJobs(): Promise<void> {
+    this.#tell({ kind: 'drain-jobs' });
+    const drained = Promise.race([this.#drained.promise, this.ended]);
+    await withTimeout(drained, SYSTEM_RUNTIME, JOB_DRAIN.maxMs + GATEWAY_END_MS);
+  }
+
   /** Takes no more calls, waits up to `graceMs` for the open ones, and ends the process. */
   async close(graceMs: number): Promise<void> {
     if (!this.#isRunning) return;
@@ -149,6 +157,9 @@ export class GatewayProcess implements ConnectionTaker {
     switch (message.kind) {
       case 'connection-ended':
         this.#connections -= 1;
+        return;
+      case 'drained':
+        this.#drained.resolve(undefined);
         return;
       case 'log':
         this.options.logger[message.level](message.fields, message.message);

@@ -108,6 +108,11 @@ export async function startGatewayProcesses(
       logLevelsChanged: () => {
         for (const gateway of running) gateway.logLevelIs(lowestLevel(logger));
       },
+      // All gateways go on serving until the last has drained, because a worker may send a result over another connection.
+      drainJobs: async () => {
+        isClosing = true;
+        await Promise.all([own, ...running].map((gateway) => gateway.drainJobs()));
+      },
       close,
     };
   } catch (error) {
