@@ -28,12 +28,11 @@ async function failover() {
   };
 
   /** From the loss of a broker to the first write that another one has confirmed, for each partition that it led. */
-  async function lose(nodeId, withServer, times) {
-    const led = await ledBy(probes.client, nodeId);
+  async function lose({ nodeId, partitionIds }, withServer, times) {
     const { leaders } = await cluster.streams(nodeId);
     const lostMs = performance.now();
     await cluster.kill(nodeId, { withServer });
-    for (const partitionId of led) {
+    for (const partitionId of partitionIds) {
       const isThere = leaders.get(partitionId) === nodeId;
       const kind = !withServer ? 'process' : isThere ? 'machineWithLeaderOfStream' : 'machine';
       (times[kind] ??= []).push(await probes.firstAfter(partitionId, lostMs));
@@ -45,24 +44,11 @@ async function failover() {
   const times = {};
   await steady();
   for (let round = 0; round < ROUNDS; round += 1) {
-    for (const withServer of [false, true]) await lose(await leaderOfMost(probes.client), withServer, times);
+    for (const withServer of [false, true]) await lose(await probes.busiestLeader(), withServer, times);
   }
   await probes.end();
   await cluster.stop();
   return Object.fromEntries(Object.entries(times).map(([kind, values]) => [kind, summary(values)]));
-}
-
-async function ledBy(client, nodeId) {
-  const { brokers } = await client.topology();
-  return brokers
-    .find((broker) => broker.nodeId === nodeId)
-    .partitions.flatMap(({ role, partitionId }) => (role === 'LEADER' ? [partitionId] : []));
-}
-
-async function leaderOfMost(client) {
-  const { brokers } = await client.topology();
-  const led = ({ partitions }) => partitions.filter(({ role }) => role === 'LEADER').length;
-  return [...brokers].sort((one, other) => led(other) - led(one))[0].nodeId;
 }
 
 print({ firstWriteAfterLossMs: await failover() });

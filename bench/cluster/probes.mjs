@@ -11,8 +11,10 @@ const KEY_BITS = 51n;
 export class Probes {
   /** By partition: when confirmed writes began and ended, in ms. */
   writes = new Map();
+  failedCalls = 0;
   #isEnding = false;
   #callers = [];
+  #openCalls = new Set();
 
   static async start(address, partitionsCount) {
     const probes = new Probes();
@@ -38,12 +40,13 @@ export class Probes {
   async #write(partitionId, elementInstanceKey) {
     for (let count = 0; !this.#isEnding; count += 1) {
       const beganMs = performance.now();
-      try {
-        await this.client.setVariables({ elementInstanceKey, variables: { count }, local: false });
-        this.writes.get(partitionId).push({ beganMs, endedMs: performance.now() });
-      } catch {
-        // Calls fail while the partition has no leader.
-      }
+      const call = this.client.setVariables({ elementInstanceKey, variables: { count }, local: false }).then(
+        () => this.writes.get(partitionId).push({ beganMs, endedMs: performance.now() }),
+        () => (this.failedCalls += 1),
+      );
+      this.#openCalls.add(call);
+      await call;
+      this.#openCalls.delete(call);
       await pause(PAUSE_MS);
     }
   }
@@ -55,6 +58,24 @@ export class Probes {
       if (first !== undefined) return first.endedMs - momentMs;
       await pause(PAUSE_MS);
     }
+  }
+
+  /** The confirmed writes that were open at a past moment; waits for them. */
+  async openAt(partitionId, momentMs) {
+    await Promise.all(this.#openCalls);
+    return this.writes
+      .get(partitionId)
+      .filter(({ beganMs, endedMs }) => beganMs < momentMs && momentMs < endedMs);
+  }
+
+  /** The broker that leads the most partitions. */
+  async busiestLeader() {
+    const { brokers } = await this.client.topology();
+    const leaders = brokers.map(({ nodeId, partitions }) => ({
+      nodeId,
+      partitionIds: partitions.flatMap(({ role, partitionId }) => (role === 'LEADER' ? [partitionId] : [])),
+    }));
+    return leaders.toSorted((one, other) => other.partitionIds.length - one.partitionIds.length)[0];
   }
 
   async end() {

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { connect as connectToNats } from '@nats-io/transport-node';
+import { connect } from '@nats-io/transport-node';
 import { freePort } from '../harness/free-port.mjs';
 import { runGrevy, startServer } from '../harness/server.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
@@ -76,11 +76,16 @@ export class BenchCluster {
     await this.brokers[nodeId].stop('SIGKILL');
   }
 
-  /** Which broker's `nats-server` leads the log of each partition, and whether all copies are level. */
-  async streams(nodeId) {
+  /** Connects to the `nats-server` of a broker. */
+  connectToNats(nodeId) {
     const configuration = JSON.parse(readFileSync(join(this.dataOf(nodeId), 'nats', 'server.conf'), 'utf8'));
     const [{ user, password }] = configuration.accounts.GREVY.users;
-    const connection = await connectToNats({ servers: configuration.listen, user, pass: password });
+    return connect({ servers: configuration.listen, user, pass: password });
+  }
+
+  /** Which broker's `nats-server` leads the log of each partition, and whether all copies are level. */
+  async streams(nodeId) {
+    const connection = await this.connectToNats(nodeId);
     try {
       const leaders = new Map();
       let areLevel = true;

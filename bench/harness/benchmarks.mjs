@@ -125,6 +125,12 @@ export const BENCHMARKS = {
   },
   stream: { file: 'cluster/stream.mjs', quick: { APPENDS: 20 }, needs: 'nats-server', isSlow: true },
   failover: { file: 'cluster/failover.mjs', quick: { ROUNDS: 1 }, needs: 'nats-server', isSlow: true },
+  'lost-machine': {
+    file: 'cluster/lost-machine.mjs',
+    quick: { LOSSES: 1 },
+    needs: 'nats-server',
+    isSlow: true,
+  },
   'partition-threads': {
     file: 'cluster/partition-threads.mjs',
     quick: { INSTANCES: 20 },

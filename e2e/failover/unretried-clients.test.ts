@@ -1,4 +1,4 @@
-// Camunda's clients, unmodified and without retries, work through a standalone gateway while the leaders are killed (ADR 120).
+// Camunda's clients, unmodified and without retries, work through a standalone gateway while leaders and their machines are lost (ADR 120).
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
@@ -19,7 +19,8 @@ import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { ManagementCalls } from '@grevy/test-support/server/management-calls';
 import { type RunningServer, startServer } from '@grevy/test-support/server/running-server';
 
-const KILLS = Number(process.env['GREVY_KILLS'] ?? 2);
+const KILLS = Number(process.env['GREVY_KILLS'] ?? 3);
+const LOSSES = ['machine', 'broker and nats-server', 'broker'];
 const PARTITIONS = 2;
 /** No job times out within the test, so the instance of a job that waits for its timeout never completes. */
 const LEASE_MS = 3_600_000;
@@ -157,9 +158,12 @@ test.skipIf([NATS_SERVER, java, go, python].includes(undefined))(
     await untilAllGoOn();
     for (let kill = 0; kill < KILLS; kill++) {
       const leader = leaderOf(await topologyOf(observer), 1 + (kill % PARTITIONS));
-      await cluster.kill(leader, { withServer: kill % 2 === 0 });
+      const loss = LOSSES[kill % LOSSES.length];
+      if (loss === 'machine') await cluster.freezeMachine(leader);
+      else await cluster.kill(leader, { withServer: loss === 'broker and nats-server' });
       await untilAllGoOn();
-      expect(failures, `after kill ${kill + 1}`).toEqual([]);
+      expect(failures, `after loss ${kill + 1}, of a ${loss}`).toEqual([]);
+      if (loss === 'machine') await cluster.kill(leader, { withServer: true });
       if (kill < KILLS - 1) await cluster.startBroker(leader);
     }
     stopped.abort();

@@ -200,6 +200,12 @@ export class RunningCluster {
     if (withServer) await this.killServer(nodeId);
   }
 
+  /** Freezes a broker and its `nats-server`. Their connections stay open and silent, as those of a lost machine do. */
+  async freezeMachine(nodeId: number): Promise<void> {
+    process.kill(await this.#serverPidOf(nodeId), 'SIGSTOP');
+    await freezeProcess(this.broker(nodeId).process);
+  }
+
   /** What the log of a partition holds, as the `nats-server` of a broker says. */
   logOf(nodeId: number, partitionId: number): ReturnType<typeof logExtent> {
     return logExtent(join(this.#dataOf(nodeId), 'nats'), streamOf(partitionId));
@@ -289,14 +295,16 @@ export class RunningCluster {
     return join(this.directory, String(nodeId));
   }
 
+  async #serverPidOf(nodeId: number): Promise<number> {
+    const pid = Number(await readFile(join(this.#dataOf(nodeId), 'nats', 'server.pid'), 'utf8'));
+    if (pid > 0) return pid;
+    throw new Error(`Broker ${nodeId} has no nats-server.`);
+  }
+
   /** `kill -9` of the `nats-server` beside a broker. */
   async killServer(nodeId: number): Promise<void> {
-    const pid = Number(
-      await readFile(join(this.#dataOf(nodeId), 'nats', 'server.pid'), 'utf8').catch(() => ''),
-    );
-    if (pid <= 0) return;
     try {
-      process.kill(pid, 'SIGKILL');
+      process.kill(await this.#serverPidOf(nodeId), 'SIGKILL');
     } catch {
       // It has ended already.
     }
