@@ -2,6 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { connect, createServer } from 'node:http2';
 import { get } from 'node:https';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -79,6 +80,39 @@ function variablesOf(language: string, values: Readonly<Record<string, string>>)
     value,
   ]);
   return Object.fromEntries(named.filter(([name]) => name !== ''));
+}
+
+/** Starts a proxy for gRPC that answers the first completions with UNAVAILABLE, as a stopping gateway does. */
+async function refusingCompletions(server: RunningServer, count: number) {
+  const upstream = connect(`http://${server.address}`);
+  const refusals = { left: count };
+  const proxy = createServer().on('stream', (call, headers) => {
+    call.on('error', () => undefined);
+    if (headers[':path'].endsWith('/CompleteJob') && refusals.left > 0) {
+      refusals.left -= 1;
+      return call
+        .resume()
+        .respond({ 'content-type': 'application/grpc', 'grpc-status': 14 }, { endStream: true });
+    }
+    const passed = call.pipe(upstream.request(headers)).on('error', () => undefined);
+    const trailers = new Promise((resolve) => passed.on('trailers', resolve));
+    call.on('close', () => passed.close());
+    call.on('wantTrailers', () => void trailers.then((each) => call.destroyed || call.sendTrailers(each)));
+    passed.on('response', (response) => {
+      if (call.destroyed) return;
+      call.respond(response, {
+        waitForTrailers: !('grpc-status' in response),
+        endStream: 'grpc-status' in response,
+      });
+      passed.pipe(call);
+    });
+  });
+  await once(proxy.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => {
+    upstream.destroy();
+    proxy.close();
+  });
+  return { refusals, address: `127.0.0.1:${proxy.address().port}` };
 }
 
 /** The program has to handle the job of its own instance, and to keep running afterwards. */
@@ -209,6 +243,20 @@ describe.skipIf(!hasOpenssl)('the guide to workers in other languages', { timeou
 
       it('starts an instance and completes its job', () =>
         expectToWork(withPortsOf(servers.open, backgroundScriptOf(heading)), directory));
+
+      if (language !== 'Spring Boot') {
+        it('resends a completion that fails with UNAVAILABLE', async () => {
+          // Java gets more refusals than a retry policy of gRPC can cover, so that only the loop of the guide passes.
+          const { address, refusals } = await refusingCompletions(servers.open, language === 'Java' ? 6 : 2);
+
+          await expectToWork(
+            withPortsOf({ ...servers.open, address }, backgroundScriptOf(heading)),
+            directory,
+          );
+
+          expect(refusals.left).toBe(0);
+        });
+      }
 
       it.each(['token', 'password'])('signs in with a %s, over TLS', async (method) => {
         const server = servers[method];

@@ -140,7 +140,7 @@ it.skipIf(NATS_SERVER === undefined)(
     });
     onTestFinished(async () => void (await gateway.stop()));
 
-    // A gateway that has just started knows no broker yet, and says so.
+    // A gateway that has just started may hear its broker only after the deadline of a call.
     await expect.poll(() => publishMessage(gateway).then(() => 'published', String)).toBe('published');
 
     await expect.poll(() => indices).toContain('zeebe-record_message');

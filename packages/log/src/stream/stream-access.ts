@@ -5,7 +5,13 @@
 import type { Runtime } from '@grevy/protocol';
 import { withTimeout } from '@grevy/runtime';
 import type { EntryStream, StreamEntry } from '../entry-stream.js';
-import { FAILOVER_MS, FAILOVER_READ_MS, LOST_AFTER_MS, MAX_READ_BYTES, PUBLISH_TIMEOUT_MS } from '../limits.js';
+import {
+  FAILOVER_MS,
+  FAILOVER_READ_MS,
+  LOST_AFTER_MS,
+  MAX_READ_BYTES,
+  PUBLISH_TIMEOUT_MS,
+} from '../limits.js';
 import { Backoff } from './backoff.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
@@ -160,7 +166,8 @@ export class StreamAccess {
       // NATS picks the replica at random, and also picks that of a lost machine. Only the stream's leader is known to live, but it
       // sends one entry at a time, so a replica that responds meanwhile is still preferred.
       await withTimeout(reading, this.runtime, FAILOVER_READ_MS);
-      const ofLeader = entries.length === 0 ? await this.stream.firstEntry(from).catch(() => undefined) : undefined;
+      const ofLeader =
+        entries.length === 0 ? await this.stream.firstEntry(from).catch(() => undefined) : undefined;
       if (entries.length === 0) return ofLeader === undefined ? [] : [ofLeader];
     }
     await reading;
