@@ -12,7 +12,7 @@ it('reports progress while the state is read', () => {
 
   for (let key = 0; key < READS_PER_PROGRESS_REPORT; key++) {
     jobs.get(key);
-    variables.get(key);
+    variables.singles.get(key);
   }
 
   expect(onProgress).toHaveBeenCalledTimes(2);

@@ -20,7 +20,7 @@ export interface AppendRequest {
   readonly firstPosition: number;
   /**
    * The number of positions that the batch takes, at least one. Normally each position has one record in the payload. The
-   * exception is a batch that skips the positions of lost records (ADR 76).
+   * exceptions are a document of variables (ADR 380), and a batch that skips the positions of lost records (ADR 76).
    */
   readonly recordCount: number;
   /** Encoded records. The bytes belong to the log until the append settles. */

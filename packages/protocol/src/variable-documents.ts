@@ -50,10 +50,12 @@ export function lastPositionOf(record: AnyRecord): number {
   return isDocumentCreated(record) ? record.position + record.value.itemIndex : record.position;
 }
 
-/** The number of positions that consecutive records take in the log. */
+/** The number of positions that records take in the log. */
 export function positionCountOf(records: readonly AnyRecord[]): number {
-  const [first, last] = [records[0], records.at(-1)];
-  return first === undefined || last === undefined ? 0 : lastPositionOf(last) - first.position + 1;
+  return records.reduce(
+    (count, record) => count + (isDocumentCreated(record) ? record.value.itemIndex + 1 : 1),
+    0,
+  );
 }
 
 /** The values of the VARIABLE CREATED events for which the value of a DOCUMENT_CREATED event stands. */

@@ -45,7 +45,11 @@ it.each(MEMBERS)('neither skips nor repeats a member if an exporter stops at pos
 it('gives the read model the document, and counts its members as exported', async () => {
   const exporting = await exportingOfStart();
   const projected: object[] = [];
-  const exporter = { ...singly(() => undefined), project: (batch) => projected.push(...batch) };
+  const exporter = {
+    ...singly(() => undefined),
+    readsWholeLog: true,
+    project: (batch) => projected.push(...batch),
+  };
 
   await exporting.start([{ id: 'history', exporter, isProjection: true }]);
   await exporting.pass(1_000);
