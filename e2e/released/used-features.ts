@@ -56,7 +56,7 @@ export async function useFeatures(server: RunningServer, name: string): Promise<
   await expect
     .poll(async () => (await deployed(server, packing, 'packing.bpmn')).status, EVENTUALLY)
     .toBe(200);
-  const variables = { address: 'a long value, also with ü and €. '.repeat(50) };
+  const variables = { address: 'a long value, also with ü and €. '.repeat(50), floor: 3 };
   await call('POST', '/process-instances', { processDefinitionId: `${name}-packing`, variables });
   const takeJob = async () =>
     (await call('POST', '/jobs/activation', { ...poll, type: `${name}-packing` })).jobs[0];
