@@ -7,7 +7,9 @@ import { BatchReader } from './codec/batch-reader.js';
 import { integerLength, JsonBytes, keyLength } from './codec/json-bytes.js';
 import { JsonPattern } from './codec/json-pattern.js';
 import { utf8Bytes } from './codec/text-encoding.js';
+import { invariant } from './invariant.js';
 import type { Key } from './key.js';
+import { memberJsonWriter } from './member-json.js';
 import { decodeRecord, envelopeOf, NO_DETAILS, readHeader, type RecordHeader } from './record-codec.js';
 import { dependsOnValue, envelopeInFormat, isIntentShownIn } from './record-format/record-in-format.js';
 import { kindToJson, recordToJsonIn } from './record-json.js';
@@ -20,7 +22,6 @@ import {
   documentMembers,
   expandDocument,
   isDocumentCreated,
-  variablesOfDocument,
 } from './variable-documents.js';
 
 /**
@@ -249,7 +250,7 @@ function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
   while (!reader.atEnd) {
     const header = readHeader(reader);
     if (header.kind.intent === 'DOCUMENT_CREATED') {
-      forEachMember(header, reader, (member) => envelopes.push(envelopeOf(member, reader)));
+      forEachMember(header, readDocument(reader), reader, (member) => envelopes.push(envelopeOf(member, reader)));
       continue;
     }
     envelopes.push(envelopeOf(header, reader));
@@ -258,26 +259,27 @@ function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
   return envelopes;
 }
 
-/**
- * Reads the value of a DOCUMENT_CREATED event, and visits the CREATED event of each member as if the reader had just read its
- * header.
- */
-function forEachMember(
-  header: RecordHeader,
-  reader: BatchReader,
-  visit: (member: RecordHeader, value: VariableValue) => void,
-): void {
+/** Reads the value of a DOCUMENT_CREATED event. */
+function readDocument(reader: BatchReader): VariableValue {
   const document = variable.decode(reader);
   checkDocument(document, reader);
-  const kind =
-    recordKind(RECORD_TYPES.indexOf('EVENT'), header.kind.valueTypeId, variableIntents.CREATED.number) ??
-    header.kind;
-  const { previous } = reader;
+  return document;
+}
+
+/** Visits the CREATED event of each member of a document, as if the reader had just read that event's header. */
+function forEachMember(
+  { kind: { valueTypeId }, key, processedInBatch, details }: RecordHeader,
+  { itemIndex }: VariableValue,
+  { previous }: BatchReader,
+  visit: (member: RecordHeader) => void,
+): void {
+  const kind = recordKind(RECORD_TYPES.indexOf('EVENT'), valueTypeId, variableIntents.CREATED.number);
+  invariant(kind !== undefined, 'VARIABLE CREATED must be a kind of record');
   const { position } = previous;
-  variablesOfDocument(document).forEach((value, index) => {
+  for (let index = 0; index <= itemIndex; index += 1) {
     previous.position = position + index;
-    visit({ ...header, kind, key: (header.key + index) as Key }, value);
-  });
+    visit({ kind, key: (key + index) as Key, processedInBatch, details });
+  }
   previous.position = position;
 }
 
@@ -359,9 +361,12 @@ function readBatch(payload: Uint8Array, demand: JsonDemand): BatchJson {
     const { valueTypeId } = kind;
     const isAskedFor = demand.has(kind.valueType);
     if (kind.intent === 'DOCUMENT_CREATED') {
-      forEachMember(header, reader, (member, value) => {
+      const document = readDocument(reader);
+      const writeMember = isAskedFor ? memberJsonWriter(document, format) : undefined;
+      forEachMember(header, document, reader, (member) => {
         valueStarts[valueTypeId] = json.length;
-        if (isAskedFor) json.write(utf8Bytes(`${variable.toJson(value, format)}}`));
+        writeMember?.(json);
+        json.write(END);
         valueEnds[valueTypeId] = json.length;
         add(member, isAskedFor);
       });

@@ -1,6 +1,7 @@
 /** Writes JSON as UTF-8 bytes into one growing buffer, without creating intermediate strings. */
 import { jsonEscape } from '../json-string.js';
 import { type Key, keyToHalves } from '../key.js';
+import { encodeUtf8 } from './text-encoding.js';
 
 const INITIAL_CAPACITY = 4096;
 /** Up to this length, a loop over the bytes is faster than `Uint8Array.set`. */
@@ -64,6 +65,13 @@ export class JsonBytes {
       for (let i = 0; i < length; i++) buffer[at + i] = json[i] as number;
     }
     this.#length += length;
+  }
+
+  /** Appends text that is already JSON. */
+  writeText(json: string): void {
+    const maxLength = 3 * json.length;
+    if (this.#length + maxLength > this.#buffer.length) this.#grow(maxLength);
+    this.#length += encodeUtf8(json, this.#buffer.subarray(this.#length));
   }
 
   /** Appends a range of bytes that are already JSON. */
