@@ -37,6 +37,7 @@ export type * from './grevy/restart-source.js';
 export * from './grevy/job-activity.js';
 export * from './grevy/job-policies.js';
 export * from './grevy/correction.js';
+export * from './grevy/row-skip.js';
 export * from './grevy/variable-edits.js';
 export * from './grevy/job-recovery.js';
 export * from './grevy/timers.js';

@@ -133,6 +133,8 @@ export function sentenceOf(event: InstanceEvent, names = IDS): EventSentence {
       return [`Variables were set ${element === null ? 'in' : 'at'} `, name, ''];
     case 'MODIFIED':
       return [`${who ?? 'Somebody'} moved tokens in `, process, `${targets && ` to ${targets}`}${batch}`];
+    case 'ROW_SKIPPED':
+      return [`${who ?? 'Somebody'} skipped a row of `, name, ''];
     case 'MIGRATED':
       return [
         `${who ?? 'Somebody'} migrated the instance${version === null ? ', which now runs ' : ' to '}`,

@@ -5,6 +5,7 @@
  * Invariant: a rule matches a whole message from its first character to its last, and passes the ids, values and expressions in
  * it on unchanged. No rule searches within a text, because any part of the text may come from a user.
  */
+import type { KeptJobResult } from '@grevy/protocol';
 
 type Rule = readonly [whole: RegExp, plain: (...groups: string[]) => string];
 
@@ -243,3 +244,10 @@ function expected(names: string): string {
 export function formatListenerEvent(listenerEventType: string): string {
   return listenerEventType.toLowerCase().replace(/_(.)/g, (_match, letter: string) => letter.toUpperCase());
 }
+
+/** What a worker has reported for a job of a suspended instance. */
+export const KEPT_RESULT_NAMES: Readonly<Record<KeptJobResult, string>> = {
+  COMPLETION_KEPT: 'completion',
+  FAILURE_KEPT: 'failure',
+  ERROR_KEPT: 'BPMN error',
+};

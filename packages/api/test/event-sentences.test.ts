@@ -84,6 +84,7 @@ it.each([
   ['TASK_ASSIGNED', { ...ADA, assignee: 'bo' }, 'ADA assigned [Pay] to BO'],
   ['TASK_ASSIGNED', { ...SHOP, assignee: 'shop' }, 'The client shop assigned [Pay] to SHOP'],
   ['TASK_ASSIGNED_TO_GROUP', { assignee: 'sales' }, '[Pay] was assigned to the group sales team'],
+  ['ROW_SKIPPED', {}, 'Somebody skipped a row of [Pay]'],
   ['VARIABLES_WRITTEN', {}, 'Variables were set at [Pay]'],
   ['VARIABLES_WRITTEN', NOWHERE, 'Variables were set in [Order]'],
   ['MODIFIED', TARGETS, 'Somebody moved tokens in [Order] to Pack, Ship'],

@@ -1,9 +1,10 @@
 // Which accounts a loop pays after an operator has corrected its list with the default options (spec 13 §9.7).
+import { GrevyClient } from '@grevy/client';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { run } from '@grevy/test-support/processes/run-in-process';
 import { deployed, send } from '@grevy/test-support/rest/rest-calls';
 import { startEmbeddedApi } from '@grevy/test-support/server/embedded-api';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
 let server;
 beforeAll(async () => {
@@ -161,9 +162,61 @@ it('changes the row of an item whose scope the edit names, as the monitor does',
   expect(await retryAndFinish()).toBe('A NEW C');
 });
 
-it.each(['jobKey', 'incidentKey'])('skips the failed row with end-job and its %s', async (name) => {
+it.each(['jobKey', 'incidentKey'])('completes the failed job with end-job and its %s', async (name) => {
   const { incident, incidents, finish } = await failedAtB('8.9.0');
   expect((await grevy('end-job', incident[name])).stdout).toBe(`Completed job ${incident.jobKey}\n`);
   expect(await finish()).toBe('A C');
   await expect.poll(incidents).toEqual([]);
+});
+
+describe('grevy skip', () => {
+  it.each(['jobKey', 'incidentKey', 'elementInstanceKey'])('skips the failed row by its %s', async (name) => {
+    const { key, incident, finish } = await failedAtB('8.9.0');
+    expect((await grevy('skip', incident[name])).stdout).toMatch(/^Skipped items\[2\] of the loop pay/);
+    expect((await grevy('skip', incident[name])).exitCode).toBe(1);
+    expect(await finish()).toBe('A C');
+    expect((await grevy('instance', key)).stdout).toMatch(/skipped a row of "pay".*Skipped items\[2\]/s);
+  });
+
+  it('is what the rejection of a removed row advises, instead of --force', async () => {
+    const { key, retryAndFinish } = await failedAtB('8.9.0');
+    const { stderr } = await grevy('set-variables', key, '--unset', 'items[3]');
+    expect(stderr).toContain('"grevy skip KEY ROW --loop pay"');
+    expect(stderr).not.toContain('force');
+    expect((await grevy('skip', key, 'items[3]', '--loop', 'pay')).stdout).toMatch(/It will not start/);
+    expect(await retryAndFinish()).toBe('A B');
+  });
+
+  it('has a method of the client', async () => {
+    const { key, retryAndFinish } = await failedAtB('8.3.0');
+    const client = new GrevyClient({ restAddress: `http://${server.restAddress}` });
+    onTestFinished(() => client.close());
+    await expect(client.skipRow({ elementInstanceKey: key, item: 0 })).rejects.toThrow(/counted from 1/);
+    expect(await client.skipRow({ elementInstanceKey: key, item: 3 })).toEqual({
+      loopId: 'pay',
+      item: 3,
+      path: 'items[3]',
+      processInstanceKey: key,
+      hasStarted: false,
+    });
+    expect(await retryAndFinish()).toBe('A B');
+  });
+});
+
+it('says that a result waits, without showing it, and pays its row once', async () => {
+  const { key, incident, finish } = await failedAtB('8.9.0');
+  await grevy('retry', key);
+  await post('/jobs/activation', {
+    type: incident.processDefinitionId,
+    timeout: 600_000,
+    maxJobsToActivate: 1,
+  });
+  await grevy('suspend', key);
+  const body = { variables: { receipt: 'R-17' } };
+  expect((await send(server, 'POST', `/jobs/${incident.jobKey}/completion`, { body })).status).toBe(204);
+  const { stdout } = await grevy('instance', key);
+  expect(stdout).toContain('the resumption, at which the completion that a worker has reported');
+  expect(stdout).not.toContain('R-17');
+  await grevy('resume', key);
+  expect(await finish()).toBe('A C');
 });

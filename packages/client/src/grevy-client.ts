@@ -31,6 +31,7 @@ import {
 } from './rest/process-instance-requests.js';
 import { RestCaller } from './rest/rest-calls.js';
 import { UserTaskClient } from './rest/user-task-client.js';
+import { rowSkipCall, type SkipRowRequest, type SkipRowResponse } from './rest/row-skip.js';
 import * as edits from './rest/variable-edits.js';
 import { waitForNextStep } from './rest/wait-for-next-step.js';
 import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
@@ -312,6 +313,11 @@ export class GrevyClient implements JobGateway {
   ): Promise<edits.CorrectIncidentResponse> {
     const call = edits.correctionCall(request, this.jsonMapper);
     return (await this.#rest.call('CorrectIncident', call, options)) as edits.CorrectIncidentResponse;
+  }
+
+  /** Skips a failed, running or future row of a multi-instance loop. The call goes to the REST API. */
+  async skipRow(request: SkipRowRequest, options?: CallOptions): Promise<SkipRowResponse> {
+    return (await this.#rest.call('SkipRow', rowSkipCall(request), options)) as SkipRowResponse;
   }
 
   resolveIncident(

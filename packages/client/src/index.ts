@@ -104,3 +104,4 @@ export type {
   KeptValue,
   VariableEdit,
 } from './rest/variable-edits.js';
+export type { SkipRowRequest, SkipRowResponse } from './rest/row-skip.js';

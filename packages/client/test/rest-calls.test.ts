@@ -54,7 +54,6 @@ it.each([
       force: true,
       otherIncidentKeys: ['9'],
       reportResult: true,
-      refreshCopies: true,
     },
     () =>
       client.correctIncident({
@@ -68,7 +67,7 @@ it.each([
   ],
   [
     'POST /v2/grevy/element-instances/7/variable-edits',
-    { edits: [{ path: 'a[1]', unset: true, expected: 5 }], refreshCopies: true },
+    { edits: [{ path: 'a[1]', unset: true, expected: 5 }] },
     () =>
       client.editVariables({ elementInstanceKey: '7', edits: [{ path: 'a[1]', unset: true, expected: 5n }] }),
     { a: 1 },

@@ -15,3 +15,4 @@ export type { DmnModel } from './model/dmn-model.js';
 export type { DmnReadMeter } from './reader/read-meter.js';
 export { readDmn, type DmnReadFailure, type DmnReadResult, type ReadDmnOptions } from './reader/read-dmn.js';
 export type { DmnProblem } from './reader/model-reader.js';
+export { expressionTextsOf } from './reader/expression-texts.js';

@@ -67,7 +67,7 @@ class Scene extends InstanceScene {
   }
 
   reasonOf(variables: object, fields = {}) {
-    return JSON.parse(this.refusalOf(variables, { ...fields, reportsOutcome: true }));
+    return JSON.parse(this.refusalOf(variables, { ...fields, reportsResult: true }));
   }
 
   get inputs() {
@@ -206,7 +206,10 @@ it('reports the changed variables, and the fields that they have lost', () => {
   };
   const scene = new Scene(task(`${LOOP} in.to="=order.payee.iban"`), { ...OLD, order }).fail();
   const correction = { order: { payee: NEW.payee, lines: [{ n: 1 }, { n: 2 }] }, amount: 1, note: '' };
-  const changes = () => scene.correct(correction, { reportsOutcome: true }).record.value.changes;
+  const changes = () =>
+    JSON.parse(scene.correct(correction).record.value.report).changes.filter(
+      ({ changedCount }) => changedCount > 0,
+    );
   expect(changes()).toMatchObject([
     {
       kind: 'REPLACED',
@@ -218,8 +221,7 @@ it('reports the changed variables, and the fields that they have lost', () => {
     { kind: 'REFRESHED', name: 'to', elementId: 'pay', count: 2 },
   ]);
   expect(changes()).toEqual([]);
-  expect(scene.correct({ amount: 3 }).record.value.changes).toEqual([]);
-  expect(scene.written('UPDATED').flatMap((value) => value.changes ?? [])).toEqual([]);
+  expect(scene.written('UPDATED').filter(({ report }) => report)).toEqual([]);
 });
 
 describe('namesakes', () => {

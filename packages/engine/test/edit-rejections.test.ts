@@ -163,7 +163,6 @@ describe('an edit without an incident', () => {
         scopeKey: scene.key,
         variables: '{"a":1}',
         reportsResult: true,
-        reportsOutcome: true,
         refreshesCopies: true,
       };
       expect(scene.send('VARIABLE_DOCUMENT', 'UPDATE', -1, value).reason).toBe('{"kind":"TOO_MANY_SCOPES"}');

@@ -147,7 +147,18 @@ describe('another list than the collection', () => {
   tableTest([
     ['by the loop counter', task(`${TURNS} in.to="=items[loopCounter].iban"`)],
     ['by its item', task(`${TURNS} in.to="=items[turn].iban"`)],
-    ['under another name', inSubProcess(`${TURNS} in.rows="=items" in.n="=loopCounter"`)],
+    ['by a sum', task(`${TURNS} in.to="=items[1 + turn].iban"`)],
+    ['by a function', task(`${TURNS} in.to="=(items)[number(string(turn))].iban"`)],
+    ['in a part of it', task(`${TURNS} in.to="=sublist(items, turn, 1)"`)],
+    ['under a name that the expression binds', task(`${TURNS} in.to="={all: items, one: all[turn]}.one"`)],
+    [
+      'under another name',
+      inSubProcess(`${TURNS} in.rows="=items" in.n="=loopCounter"`, task('in.to="=rows[n]"')),
+    ],
+    [
+      'through a cycle of mappings',
+      task(`${TURNS} in.a="=if turn = 1 then items else a" in.to="=a[turn]" out.a="=a.next"`),
+    ],
     ['in a called process', called(TURNS, READS)],
     ['in a process that it has yet to call', `${inSubProcess(TURNS, LATER)}\nprocess child\n${READS}`],
   ])('keeps its order if the loop reads it %s', (_, body) => {
@@ -156,9 +167,35 @@ describe('another list than the collection', () => {
 
   tableTest([
     ['does not read it', task(`${TURNS} in.n="=loopCounter"`)],
+    [
+      'reads it as a whole, and mentions its counter elsewhere',
+      task(`${TURNS} in.cc="=items" in.n="=loopCounter"`),
+    ],
+    ['reads only another list by position', task(`${TURNS} in.cc="=items" in.n="=turns[loopCounter]"`)],
+    ['reads it at a fixed position', task(`${TURNS} in.cc="=items[-1]" in.n="=loopCounter"`)],
     ['only looks values up in it', task(`${TURNS} in.to="=items[rank = turn].iban"`)],
   ])('may change if the loop %s', (_, body) => {
     expect(reordered(body)).toBeUndefined();
+  });
+
+  it('may lose an entry if the loop filters it by a boolean field, and the retry gets the new list', () => {
+    const recipients = [A, B].map((row) => ({ ...row, isActive: true }));
+    const body = task(`${TURNS} in.cc="=recipients[isActive].id" in.n="=loopCounter"`);
+    const scene = new Scene(body, { turns: [1, 2], recipients }).fail();
+    expect(scene.retry({ 'recipients[1]': UNSET }, ALL).inputs).toMatchObject([{ cc: ['B'] }]);
+  });
+
+  it.each([
+    ['items[1 + turn]', 'ORDER items'],
+    ['count(items) + loopCounter', undefined],
+  ])('follows the same rule if a decision evaluates %s', (text, fault) => {
+    const decide = 'wait: userTask\n decide: businessRuleTask decision=d result=r\n h: wait -> decide';
+    const body = inSubProcess(TURNS, `open: startEvent\n ${decide}\n i: open -> wait`);
+    const scene = new Scene(body, { turns: [1, 2], items: [A, B] });
+    const xml = `<definitions xmlns="https://www.omg.org/spec/DMN/20191111/MODEL/" id="g" name="g" namespace="n">
+      <decision id="d" name="d"><variable name="d"/><literalExpression><text>${text}</text></literalExpression></decision></definitions>`;
+    expect(scene.deploy([{ resourceName: 'd.dmn', resource: Buffer.from(xml) }]).reason).toBeUndefined();
+    expect(faultIn(scene.edit({ items: [B, A] }, ALL))).toBe(fault);
   });
 });
 

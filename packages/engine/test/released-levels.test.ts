@@ -19,7 +19,10 @@ import { TableSet } from '../src/state/table/table-set.js';
  * The additions of the next level that cannot carry a mark: a table (`jobs`), a name of an enumeration (`JOB.jobKind NAME`) or
  * the version of an applier (`JOB CREATED v2`). The code that writes one has to check the feature level itself.
  */
-const UNRELEASED: readonly string[] = [];
+const UNRELEASED: readonly string[] = [
+  ...['COMPLETION_KEPT', 'FAILURE_KEPT', 'ERROR_KEPT'].map((name) => `jobs.state ${name}`),
+  'PROCESS_INSTANCE_SUSPENSION.commandValue JOB',
+];
 
 const LINE_LENGTH = 140;
 

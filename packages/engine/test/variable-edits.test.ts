@@ -399,3 +399,22 @@ it('corrects thousands of failed items with one edit each', { tags: 'long' }, ()
   );
   expect(scene.written('UPDATED').filter(({ name }) => name === 'price')).toHaveLength(1_000);
 });
+
+it.each([
+  ['backs off', { retries: 2, retryBackoff: 60_000 }],
+  ['has no retries left', { retries: 0 }],
+  ['is with a worker, who may fail it', undefined],
+])('rejects an edit that the next attempt would not get while the job %s', (_, failure) => {
+  const scene = new Scene(task('in.reference="=customer.iban + uuid()"'));
+  scene.send('JOB_BATCH', 'ACTIVATE', -1, {
+    type: 'pay',
+    worker: 'w',
+    timeout: 60_000,
+    maxJobsToActivate: 1,
+  });
+  if (failure !== undefined) scene.send('JOB', 'FAIL', scene.rows('jobs')[0].key, failure);
+  expect(scene.edit(NEW, { refreshesCopies: true }).reason).toMatchObject({
+    kind: 'OUTDATED_COPIES',
+    copies: [{ name: 'reference' }],
+  });
+});

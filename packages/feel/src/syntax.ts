@@ -1,6 +1,6 @@
 /** `@grevy/feel/syntax`: expressions as trees, for tools that ask what an expression depends on. */
 export type * from './ast.js';
-export { readsOf, type FreePath } from './compiler/free-names.js';
+export { nodesOf, readsOf, type FreePath } from './compiler/free-names.js';
 export {
   readExpression,
   readUnaryTests,

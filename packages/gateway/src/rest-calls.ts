@@ -3,6 +3,7 @@ import {
   messageCorrelationRequest,
   nextStepRequest,
   Place,
+  rowSkipRequest,
   userTaskAssignmentRequest,
   userTaskCompletionRequest,
   userTaskResource,
@@ -31,6 +32,7 @@ import { auditIfRefused } from './audit/audited-rpcs.js';
 import type { UnaryCommand } from './command.js';
 import { cancelProcessInstance } from './commands/cancel-process-instance.js';
 import { correlateMessage, correlationResultOf } from './commands/correlate-message.js';
+import { skipRow } from './commands/skip-row.js';
 import { resumeProcessInstance, suspendProcessInstance } from './commands/suspend-process-instance.js';
 import { assignUserTask, completeUserTask, unassignUserTask, updateUserTask } from './commands/user-tasks.js';
 import { invalidArgument, PermanentError } from './errors.js';
@@ -119,6 +121,14 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
   },
   CorrectIncident: editCall,
   EditVariables: editCall,
+  SkipRow: ({ elementInstanceKey: entityKey, body }, context) =>
+    execute(
+      skipRow,
+      () => ({ ...readBody(rowSkipRequest, body), elementInstanceKey: givenKey(entityKey) }),
+      { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY', entityKey },
+      context,
+      (result) => result,
+    ),
   UploadDocument: documentCall('UploadDocument'),
   DownloadDocument: documentCall('DownloadDocument'),
   CreateDocumentLink: documentCall('CreateDocumentLink'),

@@ -64,6 +64,9 @@ export const RUNTIME_INSTRUCTIONS_LABEL = 'Runtime instructions: terminate after
 /** The prefix of the audit description for a process instance that restarts another instance. */
 export const RESTART_LABEL = 'Restart of';
 
+/** The prefix of the audit description for a skipped row of a loop. */
+export const SKIPPED_ROW_LABEL = 'Skipped';
+
 interface Instructions {
   readonly startInstructions: readonly { readonly elementId: string }[];
   readonly runtimeInstructions: readonly { readonly afterElementId: string }[];

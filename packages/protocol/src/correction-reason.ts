@@ -59,9 +59,9 @@ export interface LoopFault {
   readonly stepId: string;
   /** The loop's input element, or its ID if it has none. */
   readonly name: string;
-  /** `problem` and `list`, which is the path of the list, are missing if the partition's leader runs version 1.7. */
-  readonly problem?: LoopProblem;
-  readonly list?: string;
+  readonly problem: LoopProblem;
+  /** The path of the list. */
+  readonly list: string;
 }
 
 /** Why the placeholder of a masked value in a request cannot be replaced by the stored value. */
@@ -133,7 +133,7 @@ export type CorrectionReason =
   | { readonly kind: 'MISSING_STEP' | 'TASK_LISTENERS'; readonly stepId: string }
   | { readonly kind: 'SEVERAL_HIERARCHIES' | 'BUDGET_SPENT' | 'TOO_LARGE' | 'TOO_MANY_SCOPES' };
 
-/** Encodes a rejection reason as JSON, which replaces the rejection text in the response to a command with `reportsOutcome`. */
+/** Encodes a rejection reason as JSON, which replaces the rejection text in the response to a correction or an edit. */
 export function encodeCorrectionReason(reason: CorrectionReason): string {
   return JSON.stringify(reason);
 }

@@ -22,8 +22,8 @@ export interface OptionSyntax {
   readonly noRefresh?: string;
   /** Formats the option that sets the value at a path. */
   set?(path: string): string;
-  /** The command that completes a failed job. */
-  readonly skipJob?: string;
+  /** Formats the command or request that skips a row of a loop. */
+  skipRow?(loopId: string): string;
 }
 
 const PATH_PROBLEMS: Readonly<Record<PathProblem, string>> = {
@@ -37,14 +37,13 @@ const OVERRIDABLE_KINDS: ReadonlySet<CorrectionReason['kind']> = new Set([
   'OTHER_CASE',
   'FIELD_OF_INPUT',
   'DROPPED_FIELD',
-  'KEPT_LOOP_ITEM',
   'MASKED_ROW',
   'OUTDATED_COPIES',
 ]);
 
 /**
- * Whether `force` can override the rejection. That is the case if the correction was rejected because its result looks like a
- * mistake.
+ * Whether to offer `force`, because the correction was rejected only for looking like a mistake. It is not offered for a running
+ * loop's list, because the loop would not follow the forced change.
  */
 export function isOverridable({ kind }: CorrectionReason): boolean {
   return OVERRIDABLE_KINDS.has(kind);
@@ -116,7 +115,7 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
         `Names are case-sensitive, so write '${reason.variable}'`
       );
     case 'KEPT_LOOP_ITEM':
-      return explainLoopFault(reason, syntax);
+      return explainLoopFault(reason, syntax, mayModify);
     case 'MASKED_ROW':
       return (
         `The failed item of '${reason.stepId}' would get the same inputs again, because the correction changes only ${listed(reason.rows)}, which the loop has finished. ` +
@@ -158,14 +157,19 @@ function explain(reason: CorrectionReason, syntax: OptionSyntax | undefined, may
   }
 }
 
-function explainLoopFault({ stepId, name, problem, list }: LoopFault, syntax?: OptionSyntax): string {
+function explainLoopFault(
+  { stepId, name, problem, list }: LoopFault,
+  syntax: OptionSyntax | undefined,
+  mayModify: boolean,
+): string {
   // With SELECTION, the changed value may be one by which the input collection filters, and need not be a list.
-  const subject = list === undefined || problem === 'SELECTION' ? 'its list' : `'${list}'`;
+  const subject = problem === 'SELECTION' ? 'its list' : `'${list}'`;
   const rule = `While the loop '${stepId}' runs, ${subject} must keep its length and its order`;
   const edit = (path: string) => syntax?.set?.(path) ?? path;
-  const byPath = `Edit a row by its path, as in ${edit(`${list ?? 'LIST'}[2].FIELD`)}`;
+  const byPath = `Edit a row by its path, as in ${edit(`${list}[2].FIELD`)}`;
   const byItem = `Edit a running item itself, as in ${edit(`${name}.FIELD`)}`;
-  const skip = `To skip a failed row, complete its job${withOption(syntax?.skipJob)}`;
+  const how = withOption(syntax?.skipRow?.(stepId));
+  const skip = `To leave a row out, ${mayModify ? `skip it${how}` : 'ask an operator to skip it'}`;
   switch (problem) {
     case 'LENGTH':
       return `${rule}, but the change adds or removes rows. ${byPath}. ${skip}`;
@@ -179,8 +183,6 @@ function explainLoopFault({ stepId, name, problem, list }: LoopFault, syntax?: O
       return `The loop '${stepId}' will replace '${list}' with its results, and the change would reach none of its items. ${byItem}`;
     case 'MIGRATED':
       return `The loop '${stepId}' has kept its items from '${list}' through a migration, and no longer reads that list, so the change would reach none of them. ${byItem}`;
-    default:
-      return `${rule}. ${byPath}`;
   }
 }
 
@@ -274,9 +276,6 @@ export function formatKeptValue(
     return `The failed item of ${element} gets the same inputs again, because the correction changes only ${listed(rows)}, which the loop has finished`;
   if (rows?.problem === 'FINISHED')
     return `The loop ${element} will not process ${listed(rows)} again, because it has finished ${rows.count === 1 ? 'it' : 'them'}`;
-  // A leader of another version may name other problems.
-  if (rows !== undefined)
-    return `The loop ${element} will have a problem with ${listed(rows)} (${String(rows.problem)})`;
   switch (kind) {
     case 'COPY':
       return `${element} keeps the old value in its copy '${name}'`;
@@ -296,7 +295,7 @@ export function formatKeptValue(
       return `${element} keeps the old ${name}. ${renewal('the step')}`;
     case 'LOOP':
       if (isUncertain === true)
-        return `The loop ${element} is not adjusted to the change of '${name}', so it may not process each row exactly once`;
+        return `The loop ${element} is not adjusted to the change of '${name}', so it may not process each row exactly once. To leave a row out, skip it`;
       return `The loop ${element} keeps the old values of the items that it has read from '${name}'`;
     case 'RESULT':
       return `${element} may have computed '${name}' from the old value, and does not compute it again`;

@@ -104,6 +104,8 @@ export interface RestCalls
   CorrelateMessage: { readonly body: string };
   CorrectIncident: EditCall;
   EditVariables: EditCall;
+  /** The body is JSON text. */
+  SkipRow: { readonly elementInstanceKey: string; readonly body: string };
   /** The body is JSON text. The response is the bytes of its JSON, so that numbers stay exact. */
   WaitForNextStep: { readonly processInstanceKey: string; readonly body: string };
 }

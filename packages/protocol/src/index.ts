@@ -199,7 +199,7 @@ export { FIRST_JOB_RECOVERY_PARTITION_ID, type JobRecoveryValue } from './values
 export * from './job-delivery.js';
 export * from './job-policies.js';
 export type * from './values/job.js';
-export { listenerResult, NO_JOB_RESULT } from './values/job.js';
+export { isKeptJobResult, KEPT_JOB_RESULTS, listenerResult, NO_JOB_RESULT } from './values/job.js';
 export { NO_SECRET_PLACES, secretPlace, type SecretPlace } from './values/secret-place.js';
 export * from './secret-references.js';
 export * from './json-paths.js';

@@ -54,14 +54,10 @@ it('says that a called process may write a value back only if its caller takes i
   expect(formatKeptValue(kept)).toMatch(/, and may write it back when it ends$/);
 });
 
-it('words the rejection and the warning of a leader that runs 1.7', () => {
-  const rows = { problem: 'NOT_TAKEN', names: ['v[3]'], count: 1 };
-  expect(
-    formatCorrectionReason({ kind: 'KEPT_LOOP_ITEM', stepId: 'e', name: 'item', rows: [rows] }),
-  ).toContain("While the loop 'e' runs, its list must keep its length and its order. Edit a row by its path");
-  expect(formatKeptValue({ kind: 'LOOP', name: 'v', elementId: 'e', count: 1, rows })).toBe(
-    "The loop 'e' will have a problem with v[3] (NOT_TAKEN)",
-  );
+it('advises skipping a row, and offers no force that the loop would not follow', () => {
+  const fault = { kind: 'KEPT_LOOP_ITEM', stepId: 'e', name: 'item', problem: 'LENGTH', list: 'v' };
+  expect(formatCorrectionReason(fault)).toMatch(/To leave a row out, skip it$/);
+  expect(formatCorrectionReason(fault, undefined, false)).toMatch(/ask an operator to skip it$/);
 });
 
 it('sends a person who may not modify the instance to an operator', () => {

@@ -2,6 +2,7 @@
 import { type Key, keyFromText } from '@grevy/protocol';
 import { expect, it } from 'vitest';
 import { CLAIM_FILES } from '@grevy/test-support/models/claim-case';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 import { completeDocumentReferences } from '../src/entities/document-references/restoring.js';
 import { RELEASED_REFERENCE_GRACE_MS } from '../src/limits.js';
@@ -43,6 +44,21 @@ it('keeps the references of overwritten values', () => {
       .items.map(({ value }) => value)
       .sort(),
   ).toEqual(['"a"', '1', '2']);
+  expect(heldIn(scenario)).toEqual([0, 1]);
+});
+
+it('counts the references in a job result that waits for a resumption', () => {
+  const scenario = new Scenario();
+  scenario.deploy(
+    modelToXml('process scan\n start: startEvent\n read: serviceTask type=scan\n f: start -> read'),
+  );
+  const key = keyFromText(scenario.create('scan'));
+  const jobKey = scenario.activate('scan');
+
+  scenario.engine.send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', key, {});
+  scenario.engine.send('JOB', 'COMPLETE', jobKey, { variables: VARIABLES });
+
+  expect(scenario.search('variables').items).toEqual([]);
   expect(heldIn(scenario)).toEqual([0, 1]);
 });
 

@@ -65,6 +65,7 @@ const instanceEvent = object({
     'MESSAGE_MISSED',
     'JOB_TIMED_OUT',
     'VARIABLES_WRITTEN',
+    'ROW_SKIPPED',
   ),
   /** The date of the event, or null if the history does not have the date. */
   date: nullable(date),

@@ -1,5 +1,5 @@
 /** Why a process instance waits. */
-import type { JobKind, JobListenerEventType } from '@grevy/protocol';
+import type { JobKind, JobListenerEventType, KeptJobResult } from '@grevy/protocol';
 import { object } from '../schema/composites.js';
 import { type Result, typedAs } from '../schema/result.js';
 import { date, document, int64, key, text } from '../schema/scalars.js';
@@ -109,7 +109,8 @@ export type WaitingReason =
       /** Active incidents with the same cause, this one included. */
       readonly incidentsOfCause: number;
     }
-  | ({ readonly kind: 'JOB' } & OpenJob)
+  /** `keptResult` is present if a worker has reported during a suspension. The job then waits for the resumption, not for a worker. */
+  | ({ readonly kind: 'JOB'; readonly keptResult?: KeptJobResult } & OpenJob)
   | ({
       readonly kind: 'JOB_ACTIVATED';
       readonly worker: string;

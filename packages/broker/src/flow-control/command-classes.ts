@@ -73,6 +73,7 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   INCIDENT: ['repair'],
   JOB_RECOVERY: ['repair'],
   LOWEST_KEY: ['repair'],
+  MULTI_INSTANCE: ['repair'],
   MAPPING_RULE: ['repair'],
   PASSWORD: ['repair'],
   PEOPLE_QUERY: ['repair'],

@@ -17,7 +17,8 @@ export const ALL_COMMANDS: Headings = {
   'Start and advance instances': 'create publish broadcast evaluate tasks wait business-id',
   'Look at what runs':
     'problems processes instances instance incidents jobs job-types messages audit secrets',
-  'Repair instances': 'retry resolve set-variables cancel restart suspend resume move modify migrate timers',
+  'Repair instances':
+    'retry resolve skip set-variables cancel restart suspend resume move modify migrate timers',
   'Control jobs and schedules': 'job-policy prioritize end-job release retry-now schedules',
   'Delete data': 'erase documents delete',
   'Backup and recovery': 'backup restore copy history log exporter refused',

@@ -100,6 +100,7 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   'job-policy resume': ['charge-card'],
   'job-policy delete': ['charge-card'],
   prioritize: [`${KEY} --to 90`],
+  skip: [KEY, `${KEY} 'payments[3]'`],
   'end-job': [`${KEY} --variables '{"paid": true}'`, `${KEY} --error card-declined`],
   release: ['billing-7 --type charge-card'],
   'retry-now': ['charge-card'],

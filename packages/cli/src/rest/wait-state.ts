@@ -3,7 +3,7 @@ import type { Items, JobType, ListedProblem, WaitingReason, WaitState } from '@g
 import { connectorAdvice } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
-import { formatListenerEvent, incidentInPlainWords } from '@grevy/api/plain-words';
+import { formatListenerEvent, incidentInPlainWords, KEPT_RESULT_NAMES } from '@grevy/api/plain-words';
 import { problemOfWaitState } from '@grevy/api/job-problems';
 import { problemWordsOf } from '@grevy/api/problem-words';
 import type { ProcessOfJob } from '@grevy/api/worker-presence';
@@ -51,6 +51,8 @@ export function formatReason(
     case 'INCIDENT':
       return `incident ${reason.incidentKey}: ${formatError(reason)}`;
     case 'JOB': {
+      if (reason.keptResult !== undefined)
+        return `the resumption, at which the ${KEPT_RESULT_NAMES[reason.keptResult]} that a worker has reported for the job of type "${reason.jobType}"${listenerOf(reason)} takes effect`;
       const status = jobTypes.find(({ type }) => type === reason.jobType);
       const policy = citeHoldingPolicy(reason.policies, status);
       if (policy !== undefined) return `the ${policy} to release its job${listenerOf(reason)}`;

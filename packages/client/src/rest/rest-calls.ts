@@ -47,6 +47,14 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
   },
   CorrectIncident: edit((key) => `/grevy/incidents/${key}/correction`),
   EditVariables: edit((key) => `/grevy/element-instances/${key}/variable-edits`),
+  SkipRow: {
+    request: ({ elementInstanceKey, body }) => ({
+      method: 'POST',
+      path: `/grevy/element-instances/${elementInstanceKey}/row-skip`,
+      body,
+    }),
+    response: 'json',
+  },
   WaitForNextStep: {
     request: ({ processInstanceKey, body }) => ({
       method: 'POST',

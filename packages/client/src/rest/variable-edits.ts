@@ -149,7 +149,7 @@ export function variableEditsCall(
 
 /** Builds the request body. Only the edits are serialized with the application's JSON mapper. */
 function bodyOf(
-  { refreshCopies = true, ...options }: EditOptions & Record<string, unknown>,
+  options: EditOptions & Record<string, unknown>,
   edits: readonly VariableEdit[],
   mapper: JsonMapper,
 ): string {
@@ -162,8 +162,8 @@ function bodyOf(
       ...(scopeKey !== undefined && { scopeKey: keyText(scopeKey, 'scopeKey') }),
     });
   });
-  // The default is sent too, because a gateway of 1.7 has the opposite one.
-  return `{"edits":[${items.join(',')}],${JSON.stringify({ ...options, refreshCopies }).slice(1)}`;
+  const members = [`"edits":[${items.join(',')}]`, JSON.stringify(options).slice(1, -1)];
+  return `{${members.filter((member) => member !== '').join(',')}}`;
 }
 
 function keyText(key: Int64Input, name: string): string {

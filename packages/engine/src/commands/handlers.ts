@@ -71,6 +71,7 @@ import { changeJobPolicy } from './job-policy/change.js';
 import { configureJobPolicy } from './job-policy/configure.js';
 import { dispatchJobQueue } from './job-queue/dispatch.js';
 import { continueJobRecovery, startJobRecovery } from './job-recovery/recover.js';
+import { applyKeptResult } from './job/apply-result.js';
 import { cancelJob } from './job/cancel.js';
 import { completeJob } from './job/complete.js';
 import { failJob } from './job/fail.js';
@@ -123,6 +124,7 @@ import { broadcastSignal } from './signal/broadcast.js';
 import { triggerSignalBatch } from './signal/trigger-batch.js';
 import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
+import { skipRow } from './multi-instance/skip-row.js';
 import { assignProcessInstanceBusinessId } from './process-instance-business-id/assign.js';
 import { fireTimer, rescheduleTimer } from './timer/operate.js';
 import { pauseSchedule, resumeSchedule } from './schedule/change.js';
@@ -263,6 +265,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     RECUR_AFTER_BACKOFF: recurJobAfterBackoff,
     YIELD: yieldJob,
     REPORT_SECRET_ERROR: reportSecretError,
+    APPLY_RESULT: applyKeptResult,
     CANCEL: cancelJob,
   },
   JOB_BATCH: { ACTIVATE: activateJobs },
@@ -296,6 +299,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CONTINUE_TERMINATING_ELEMENT: continueTerminatingElement,
   },
   PROCESS_INSTANCE_BATCH: { ACTIVATE: activateBatch, TERMINATE: terminateBatch },
+  MULTI_INSTANCE: { SKIP_ROW: skipRow },
   PROCESS_INSTANCE_BUSINESS_ID: { ASSIGN: assignProcessInstanceBusinessId },
   PROCESS_INSTANCE_CREATION: {
     CREATE: createProcessInstance,

@@ -16,7 +16,7 @@ export const linksOfNode = memoize((node: FlowNode): readonly Link[] => [
 export function expressionTextsOf(node: FlowNode): readonly string[] {
   return [
     ...mappedTargetsIn(node).map(({ source }) => source),
-    ...expressionsOf(node).map(({ text }) => text),
+    ...expressionsOf(node).flatMap(({ kind, text }) => (kind === 'feel' ? text : [])),
   ];
 }
 

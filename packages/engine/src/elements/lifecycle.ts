@@ -18,6 +18,7 @@ import type { SequenceFlow } from '@grevy/bpmn';
 import type { ErrorType } from '@grevy/protocol';
 import { terminateOrActivateBoundaryEvent } from '../behaviours/events/boundary-events.js';
 import { isAbandoned } from '../behaviours/activities/called-processes.js';
+import { terminateIfSkipped } from '../behaviours/activities/skipped-rows.js';
 import { releaseThrowEvent } from '../behaviours/events/compensation-handlers.js';
 import { recordCompletion } from '../behaviours/events/compensation-subscriptions.js';
 import {
@@ -50,7 +51,8 @@ export function continueActivation(context: ElementContext): void {
     writeTerminated(context);
     return;
   }
-  raiseIfFailed(context, beginActivation(context) ?? finishActivation(context));
+  if (!terminateIfSkipped(context))
+    raiseIfFailed(context, beginActivation(context) ?? finishActivation(context));
 }
 
 /** Runs the steps of a completion that follow ELEMENT_COMPLETING. */

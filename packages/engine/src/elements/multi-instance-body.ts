@@ -76,15 +76,27 @@ export const multiInstanceBody: ContainerProcessor<MultiInstanceBody, InputColle
 
   /**
    * Finishes the multi-instance body once its last inner instance has terminated. If the body is terminating, it terminates.
-   * Otherwise it completes, because its completion condition has ended the inner instances.
+   * Otherwise it completes, unless rows remain after a skipped one.
    */
   afterChildTerminated(context) {
     const instance = context.processing.state.instanceOf(context.key);
     if (instance.childCount > 0) return;
     if (isTerminating(instance)) terminateOrActivateBoundaryEvent(context);
-    else requestCompletion(context);
+    else if (!goesOnAfterSkip(context)) requestCompletion(context);
+    else if (context.element.loop.isSequential) activateNext(context);
   },
 };
+
+/** Whether a body without children has rows left, and has lost its last child to a skip instead of its completion condition. */
+function goesOnAfterSkip(body: ElementContext<MultiInstanceBody>): boolean {
+  const { skippedItems, loopCounter, terminatedChildren } = body.processing.state.instanceOf(body.key);
+  // If the collection fails, the activation of the next row raises the incident.
+  if (body.element.loop.isSequential)
+    return skippedItems.includes(loopCounter) && hasNextItem(body) !== false;
+  return (
+    !isIdle(body) && skippedItems.filter((number) => number <= loopCounter).length === terminatedChildren
+  );
+}
 
 function activateNext(body: ElementContext<MultiInstanceBody>): void {
   const { processing, element, key, value } = body;

@@ -83,6 +83,7 @@ import {
   jobErrorThrown,
   jobFailed,
   jobRemoved,
+  jobResultKept,
   jobTimedOut,
   jobUpdated,
 } from './job.js';
@@ -171,7 +172,7 @@ import {
   readyRoleUnassigned,
 } from './identity.js';
 import { lowestKeyRaised, lowestKeySkipped } from './lowest-key.js';
-import { inputCollectionEvaluated } from './multi-instance.js';
+import { inputCollectionEvaluated, rowSkipped } from './multi-instance.js';
 import { businessIdAssigned } from './process-instance-business-id.js';
 import {
   taskListenerReset,
@@ -211,6 +212,9 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     RECURRED_AFTER_BACKOFF: [jobActivatable],
     YIELDED: [jobActivatable],
     MIGRATED: [jobUpdated],
+    COMPLETION_KEPT: [jobResultKept('COMPLETION_KEPT')],
+    FAILURE_KEPT: [jobResultKept('FAILURE_KEPT')],
+    ERROR_KEPT: [jobResultKept('ERROR_KEPT')],
   },
   CLUSTER_VARIABLE: {
     CREATED: [clusterVariableSet],
@@ -226,7 +230,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
   JOB_QUEUE: { FILLED: [jobQueueFilled], CLOSED: [jobQueueClosed], QUERIED: [noChange] },
   JOB_PERMIT: { REPORTED: [permitsReported], GRANTED: [permitsGranted], ALLOCATED: [permitsAllocated] },
   AD_HOC_SUB_PROCESS_INSTRUCTION: { ACTIVATED: [noChange], COMPLETED: [adHocCompletionDecided] },
-  MULTI_INSTANCE: { INPUT_COLLECTION_EVALUATED: [inputCollectionEvaluated] },
+  MULTI_INSTANCE: { INPUT_COLLECTION_EVALUATED: [inputCollectionEvaluated], ROW_SKIPPED: [rowSkipped] },
   JOB_BATCH: { ACTIVATED: [jobBatchActivated] },
   JOB_RECOVERY: { FINISHED: [noChange] },
   DEPLOYMENT: {

@@ -78,6 +78,7 @@ function writeElement(state: EngineState, entry: ImportedElementInstance): void 
     conditionalTriggers: entry.conditionalTriggers,
     formerProcesses: entry.formerProcesses,
     keptDeclarations: entry.keptDeclarations,
+    skippedItems: entry.skippedItems,
   });
   state.elementInstances.insert(key, row);
 

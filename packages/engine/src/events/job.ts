@@ -1,6 +1,7 @@
 /** JOB and JOB_BATCH events: the life of a job (the table of spec 13 §2.1). */
 import {
   EMPTY_DOCUMENT,
+  type KeptJobResult,
   type Key,
   NO_CATCH_EVENT_FOUND,
   NO_KEY,
@@ -50,8 +51,8 @@ export const jobRemoved: Applier<'JOB'> = (state, key, value) => {
 
 export const jobTimedOut: Applier<'JOB'> = (state, key, value) => {
   const jobState = waitingStateOf(state, value);
-  // A timeout while the process instance is suspended is not added to the job's count of timeouts, because the worker could not
-  // report a result during the suspension.
+  // A timeout while the process instance is suspended is not added to the job's count of timeouts, because below the feature
+  // level GREVY_2_1 the worker cannot report a result during a suspension.
   put(
     state,
     key,
@@ -88,6 +89,10 @@ export const jobErrorThrown: Applier<'JOB'> = (state, key, value, timestampMs) =
     jobRemoved(state, key, value, timestampMs);
   }
 };
+
+export function jobResultKept(kept: KeptJobResult): Applier<'JOB'> {
+  return (state, key, value) => put(state, key, { state: kept, backingOff: false, value });
+}
 
 /** Stores a job without its variables, which appear only in records and are collected again for each activation. */
 function put(

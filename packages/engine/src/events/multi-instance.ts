@@ -1,4 +1,4 @@
-/** MULTI_INSTANCE INPUT_COLLECTION_EVALUATED (spec 30 §14). */
+/** MULTI_INSTANCE events (spec 30 §14, spec 11 §11.8.7). */
 import { variableOf } from '../state/variable-scopes.js';
 import type { Applier } from './applier.js';
 
@@ -9,4 +9,9 @@ export const inputCollectionEvaluated: Applier<'MULTI_INSTANCE'> = (state, bodyK
   });
   const { inputCollection: items, isTooLarge } = evaluated;
   state.inputCollections.put(bodyKey, { items, isTooLarge, sourceVariables });
+};
+
+export const rowSkipped: Applier<'MULTI_INSTANCE'> = (state, bodyKey, { loopCounter }) => {
+  const body = state.instanceOf(bodyKey);
+  state.elementInstances.put(bodyKey, { ...body, skippedItems: [...body.skippedItems, loopCounter] });
 };

@@ -66,6 +66,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   MESSAGE_CORRELATION: false,
   MESSAGE_QUEUE: false,
   MESSAGE_SUBSCRIPTION: false,
+  MULTI_INSTANCE: false,
   PROCESS_DRAINING: false,
   PROCESS_INSTANCE: false,
   PROCESS_INSTANCE_BATCH: false,

@@ -1,6 +1,7 @@
 /** Reads a call hierarchy from the state as the entries that would import it (spec 37 §6). */
 import {
   INSTANCE_ENTRIES,
+  isKeptJobResult,
   NO_KEY,
   VALUE_TYPES,
   type EntryOf,
@@ -54,6 +55,8 @@ export function readHierarchy(state: EngineState, root: ElementInstance): ReadHi
         key,
         'is suspended, and has a step or a message to catch up on',
       );
+    if (isKeptJobResult(state.jobs.get(instance.jobKey)?.state))
+      findings.add('suspended-step', 'The job', instance.jobKey, 'has a result that waits for a resumption');
     for (const type of ENTRY_TYPES) {
       // The cast is safe, because each reader returns values of its own entry type.
       for (const value of READERS[type](state, instance)) entries.push({ type, value } as InstanceEntry);
@@ -104,6 +107,7 @@ const READERS: Readers = {
         changedConditionKeys: suspension?.changedConditionKeys ?? [],
         formerProcesses: instance.formerProcesses,
         keptDeclarations: instance.keptDeclarations,
+        skippedItems: instance.skippedItems,
       },
     ];
   },
@@ -135,7 +139,8 @@ const READERS: Readers = {
       const taskAttributes = state.userTasks.jobAttributes.get(key);
       const attributes = taskAttributes && { hasTaskAttributes: true, taskAttributes };
       // A suspended job is exported as activatable, because its suspension can be derived from that of its process instance.
-      const ownState = jobState === 'SUSPENDED' ? 'ACTIVATABLE' : jobState;
+      // A job with a kept result is never imported, because its finding rejects the hierarchy.
+      const ownState = jobState === 'SUSPENDED' || isKeptJobResult(jobState) ? 'ACTIVATABLE' : jobState;
       return INSTANCE_ENTRIES.JOB.create({ key, value, state: ownState, ...attributes });
     }),
 

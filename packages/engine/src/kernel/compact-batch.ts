@@ -90,6 +90,7 @@ export class CompactProcessing extends Processing {
 const REPAIRS: readonly ValueType[] = [
   'AD_HOC_SUB_PROCESS_INSTRUCTION',
   'INCIDENT',
+  'MULTI_INSTANCE',
   'PROCESS_INSTANCE',
   'PROCESS_INSTANCE_BUSINESS_ID',
   'PROCESS_INSTANCE_MIGRATION',

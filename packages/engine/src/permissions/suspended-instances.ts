@@ -4,6 +4,7 @@
  */
 import {
   type AnyRecord,
+  isKeptJobResult,
   type Key,
   keyToText,
   NO_KEY,
@@ -11,17 +12,19 @@ import {
   type RecordOf,
 } from '@grevy/protocol';
 import { errorMessageOf } from '@grevy/protocol/error-reason';
+import { yieldReasonOf } from '../commands/job/yield-reason.js';
 import type { Processing } from '../kernel/processing.js';
 import type { EngineState } from '../state/engine-state.js';
 import { type ElementReference, isSuspended } from '../state/suspended-elements.js';
 import { instanceOfTimer } from '../state/timers.js';
 
-const JOB_RESULTS: readonly string[] = ['COMPLETE', 'FAIL', 'THROW_ERROR', 'REPORT_SECRET_ERROR'];
+const JOB_RESULTS: readonly string[] = ['COMPLETE', 'FAIL', 'THROW_ERROR'];
+const JOB_REPORTS = [...JOB_RESULTS, 'REPORT_SECRET_ERROR'];
 
 /** Rejects the current command if it changes a suspended process instance, and returns whether it did. */
 export function rejectIfSuspended(processing: Processing): boolean {
   const { state, command } = processing;
-  if (state.suspensions.isEmpty) return false;
+  if (state.suspensions.isEmpty || isAllowedWhileSuspended(state, command)) return false;
   const suspended = elementsChangedBy(state, command).find(
     (element) => element && isSuspended(state, element),
   );
@@ -36,13 +39,35 @@ export function rejectIfSuspended(processing: Processing): boolean {
         : 'Resume it first',
     ),
   );
-  if (command.valueType === 'JOB' && JOB_RESULTS.includes(command.intent)) yieldJob(processing, command);
+  if (command.valueType === 'JOB' && JOB_REPORTS.includes(command.intent)) yieldJob(processing, command);
   return true;
 }
 
+function isAllowedWhileSuspended(state: EngineState, command: AnyRecord): boolean {
+  // The handler of a skipped row checks for itself whether the loop's instance is being repaired.
+  return (
+    command.valueType === 'MULTI_INSTANCE' || (command.valueType === 'JOB' && continuesWork(state, command))
+  );
+}
+
+/** Whether a worker that has got its job before the suspension renews its lease, or reports a result that can be kept. */
+function continuesWork(state: EngineState, { key, intent, value }: RecordOf<'JOB'>): boolean {
+  const job = state.jobs.get(key);
+  if (job === undefined) return false;
+  if (intent === 'UPDATE_TIMEOUT' || (intent === 'UPDATE' && value.changedAttributes.join() === 'timeout'))
+    return job.state === 'ACTIVATED';
+  if (!JOB_RESULTS.includes(intent) || !state.featureLevel.has('GREVY_2_1')) return false;
+  // The handler rejects a second result, and says what has become of the first.
+  if (isKeptJobResult(job.state)) return true;
+  // A late result counts too, because nobody else can have got the job since its timeout.
+  const hasHadWorker = job.state === 'ACTIVATED' || (job.state === 'SUSPENDED' && job.value.deadline > 0);
+  // A command with a job type comes from a person who completes a job-based user task, and a yielded job has no result.
+  return hasHadWorker && value.type === '' && yieldReasonOf(job.value, value) === 'NONE';
+}
+
 /**
- * Makes a job activatable again after its worker's result was rejected because of the suspension, so that the next worker need
- * not wait for the job's timeout. The YIELD command checks the worker's lease token.
+ * Makes a job activatable again after a report on it was rejected because of the suspension, so that the next worker need not
+ * wait for the job's timeout. The YIELD command checks the worker's lease token.
  */
 function yieldJob(processing: Processing, { key, value: { leaseToken } }: RecordOf<'JOB'>): void {
   const job = processing.state.jobs.get(key);
@@ -66,6 +91,8 @@ export function elementsChangedBy(
     case 'JOB':
     case 'USER_TASK':
       return [(state.jobs.get(command.key) ?? state.userTasks.native.get(command.key))?.value];
+    case 'MULTI_INSTANCE':
+      return [instanceWith(state, command.key)];
     case 'INCIDENT':
       return [state.incidents.get(command.key)?.value];
     case 'TIMER': {

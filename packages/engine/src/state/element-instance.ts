@@ -3,7 +3,7 @@
  * 11 §11.1).
  */
 import { formerProcess, keptDeclaration, NO_KEY, VALUE_TYPES } from '@grevy/protocol';
-import { object, STORED_ONLY_SINCE_1_5, type Infer } from '@grevy/protocol/schema';
+import { object, STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_2_1, type Infer } from '@grevy/protocol/schema';
 import { eventScope } from './event-scope.js';
 
 /**
@@ -76,6 +76,8 @@ export const elementInstance = object((field) => ({
    * are stored only after a migration to an element with different properties.
    */
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
+  /** The numbers of the inner instances of a multi-instance body that an operator has skipped, including future ones. */
+  skippedItems: field.ints(STORED_ONLY_SINCE_2_1),
 }));
 export type ElementInstance = Infer<typeof elementInstance>;
 
@@ -110,6 +112,7 @@ export function copyOf(instance: ElementInstance): ChangedInstance {
     conditionalTriggers: instance.conditionalTriggers,
     formerProcesses: instance.formerProcesses,
     keptDeclarations: instance.keptDeclarations,
+    skippedItems: instance.skippedItems,
   };
 }
 

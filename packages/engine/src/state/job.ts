@@ -1,9 +1,19 @@
 /** A job and its state (spec 13 §2.1). Variables are never stored with a job. */
-import { VALUE_TYPES } from '@grevy/protocol';
+import { KEPT_JOB_RESULTS, VALUE_TYPES } from '@grevy/protocol';
 import { object, STORED_ONLY_SINCE_1_1, type Infer } from '@grevy/protocol/schema';
 
-/** A SUSPENDED job would be activatable if its process instance were not suspended (ADR 221). */
-const JOB_STATES = ['ACTIVATABLE', 'ACTIVATED', 'FAILED', 'ERROR_THROWN', 'SUSPENDED'] as const;
+/**
+ * A SUSPENDED job would be activatable if its process instance were not suspended. A job with a kept result is neither handed out
+ * nor timed out (ADR 221).
+ */
+const JOB_STATES = [
+  'ACTIVATABLE',
+  'ACTIVATED',
+  'FAILED',
+  'ERROR_THROWN',
+  'SUSPENDED',
+  ...KEPT_JOB_RESULTS,
+] as const;
 export type JobState = (typeof JOB_STATES)[number];
 
 const jobPolicyState = object((field) => ({
@@ -28,6 +38,11 @@ export const job = object((field) => ({
   policyState: field.object(jobPolicyState, NO_POLICY_STATE, STORED_ONLY_SINCE_1_1),
 }));
 export type Job = Infer<typeof job>;
+
+/** Whether a worker has finished the job during a suspension. A kept failure does not count, as another attempt follows. */
+export function isFinished(job: Job | undefined): boolean {
+  return job?.state === 'COMPLETION_KEPT' || job?.state === 'ERROR_KEPT';
+}
 
 /** Returns the index key under which the activatable jobs of one job type and tenant are grouped. */
 export function activatableGroup(type: string, tenantId: string): string {

@@ -85,7 +85,7 @@ export class Scene extends InstanceScene {
       scopeKey: -1,
       value: value === UNSET ? '' : JSON.stringify(value),
     }));
-    const input = { edits, reportsOutcome: true, reportsResult: true, ...fields };
+    const input = { edits, reportsResult: true, ...fields };
     const request = {
       key,
       value: VALUE_TYPES.VARIABLE_DOCUMENT.value.create(input),

@@ -48,6 +48,13 @@ export function readsOf(node: Node): {
   return { paths, functions: [...new Set(calls.map(({ name }) => name))] };
 }
 
+/** Returns an expression and all expressions inside it. */
+export function nodesOf(node: Node): readonly Node[] {
+  const nodes: Node[] = [];
+  freeOf([node], { onNode: (each) => nodes.push(each) });
+  return nodes;
+}
+
 function freeOf(nodes: readonly Node[], options: Options, paths?: FreePath[]): Free {
   const free: Free = { ...options, names: new Set(), calls: [], paths, openFilters: 0 };
   for (const node of nodes) collect(node, new Set(), free);

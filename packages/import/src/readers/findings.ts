@@ -114,7 +114,7 @@ const KINDS = {
   ],
   'suspended-instance': [
     'derived',
-    'Resume the instance in the source, or accept that it misses these events.',
+    'Resume the instance in the source, or accept that it misses these events, and that these jobs run again.',
   ],
   'unknown-assignees': ['derived', 'Give the address of Tasklist with --tasklist.'],
   'not-in-searches': [

@@ -195,11 +195,11 @@ export class RunningInstances {
   }
 
   /**
-   * Warns that an instance is suspended. The source does not show which messages and conditions are waiting for its resumption.
+   * Warns that an instance is suspended. The source does not show what is waiting for its resumption.
    */
   #suspensionFindings({ key }: RunningInstance): readonly Finding[] {
     if ((this.#elements.get(key)?.instance?.suspendedMs ?? 0) === 0) return [];
-    const reason = `The process instance ${keyToText(key)} stays suspended. The source does not show which messages and conditions wait for its resumption.`;
+    const reason = `The process instance ${keyToText(key)} stays suspended. The source does not show which messages, conditions and results of jobs wait for its resumption.`;
     return [finding('suspended-instance', reason)];
   }
 

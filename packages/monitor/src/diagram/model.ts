@@ -7,6 +7,8 @@ export interface Element {
   /** Local name in BPMN, such as `serviceTask`. */
   readonly type: string;
   readonly documentation?: string;
+  /** Set if the element is a multi-instance activity, or lies inside one. */
+  readonly isInLoop?: true;
 }
 
 export interface Flow {
@@ -74,6 +76,7 @@ export function parsed(xml: string): Model {
           type,
           name: (node.getAttribute('name') ?? '').trim().replace(/\s+/g, ' ') || id,
           documentation: node.querySelector(':scope > documentation')?.textContent?.trim() ?? '',
+          ...(isInLoop(node) && { isInLoop: true }),
         });
       }
     }
@@ -115,4 +118,12 @@ function startsFlow(node: globalThis.Element): boolean {
  */
 export function drawnIdOf(elementId: string): string {
   return elementId.replace(/#innerInstance$/, '');
+}
+
+function isInLoop(node: globalThis.Element | null): boolean {
+  if (node === null) return false;
+  return (
+    [...node.children].some(({ localName }) => localName === 'multiInstanceLoopCharacteristics') ||
+    isInLoop(node.parentElement)
+  );
 }

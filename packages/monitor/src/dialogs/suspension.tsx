@@ -13,7 +13,7 @@ const CHANGES = {
     eligible: 'active',
     effect:
       'Workers get no jobs, timers do not fire, and messages do not arrive. Signals are lost, and so are messages that expire ' +
-      'before the resumption. You can still set variables, migrate and cancel.',
+      'before the resumption. The results of running jobs wait for the resumption. You can still set variables, skip rows, migrate and cancel.',
   },
   resume: {
     verb: 'Resume',

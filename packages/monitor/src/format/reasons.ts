@@ -3,7 +3,12 @@ import type { JobType, ListedProblem, WaitingReason, WaitState, Worker } from '@
 import { CONNECTOR_NAMES, connectorAdvice, HOW_TO_START_CONNECTORS } from '@grevy/api/connector-types';
 import { summaryOf } from '@grevy/api/error-messages';
 import { citeBackoffPolicy, citeHoldingPolicy, citeLimits } from '@grevy/api/job-policy-words';
-import { formatListenerEvent, incidentInPlainWords, isOutOfRetries } from '@grevy/api/plain-words';
+import {
+  formatListenerEvent,
+  incidentInPlainWords,
+  isOutOfRetries,
+  KEPT_RESULT_NAMES,
+} from '@grevy/api/plain-words';
 import { problemOfWaitState } from '@grevy/api/job-problems';
 import { advise, problemWordsOf } from '@grevy/api/problem-words';
 import { formatUnserved, isThere, type ProcessOfJob } from '@grevy/api/worker-presence';
@@ -342,7 +347,16 @@ function job(
   { jobTypes, now }: MonitorContext,
   problem: ListedProblem | undefined,
 ): ReasonMessages {
-  const { jobType: type, failures } = reason;
+  const { jobType: type, failures, keptResult } = reason;
+  if (keptResult !== undefined) {
+    return {
+      state: 'wait',
+      title: `${elementName} has a result that waits for the resumption`,
+      short: 'A result waits for the resumption',
+      detail: `Its worker has reported a ${KEPT_RESULT_NAMES[keptResult]}, which is kept until then.`,
+      actions: [],
+    };
+  }
   const actions = [...(JOB_ACTIONS[reason.jobKind] ?? WITH_JOB), 'prioritize' as const];
   const notes = [
     ...(reason.priority === undefined ? [] : [`Its priority is ${reason.priority}.`]),

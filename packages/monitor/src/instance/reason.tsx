@@ -7,6 +7,7 @@ import { ActivateElement } from '../dialogs/activate-element.js';
 import { openTask } from '../dialogs/complete-task.js';
 import { BroadcastSignal, MeetCondition, PublishMessage } from '../dialogs/event-dialogs.js';
 import { ChangePriority, CompleteJob, FailJob, ThrowError } from '../dialogs/job-dialogs.js';
+import { SkipRow } from '../dialogs/skip-row.js';
 import { FireTimer, RescheduleTimer } from '../dialogs/timer-dialogs.js';
 import { RetryNowButton } from '../job-types/retry-now-button.js';
 import { ErrorMessage } from '../parts/error-message.js';
@@ -128,6 +129,11 @@ export function Reason({
               {ACTIONS[action].label}
             </WriteButton>
           ))}
+          {offersSkip(place, model) && (
+            <WriteButton needs={NEEDS.moveTokens(processId)} onClick={() => openSkip(place)}>
+              {reason.kind === 'MULTI_INSTANCE' ? 'Skip a row…' : 'Skip this row…'}
+            </WriteButton>
+          )}
           {reason.kind === 'JOB_BACKOFF' && (
             <RetryNowButton jobKey={reason.jobKey} processDefinitionId={processId} />
           )}
@@ -188,6 +194,22 @@ function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): bool
   // Version 1.1.0 stored an incident's cause without the status code, so such a cause may differ from the result of `causeOf`.
   // Equal error messages therefore count as a match too.
   return group.cause === causeOf(reason.errorMessage) || group.errorMessage === reason.errorMessage;
+}
+
+/** Whether the wait state is that of a loop, or of a failed step in one of its rows. */
+function offersSkip({ elementId, elementType, reason }: WaitState, model: Model | undefined): boolean {
+  if (elementType === 'MULTI_INSTANCE_BODY') return reason.kind === 'MULTI_INSTANCE';
+  return reason.kind === 'INCIDENT' && model?.elements.get(elementId)?.isInLoop === true;
+}
+
+function openSkip({ elementInstanceKey, elementName, reason }: WaitState): void {
+  openDialog(
+    <SkipRow
+      elementInstanceKey={elementInstanceKey ?? ''}
+      elementName={elementName}
+      isLoop={reason.kind === 'MULTI_INSTANCE'}
+    />,
+  );
 }
 
 function openAction(action: ActionName, place: WaitState, tenantId: string, model: Model | undefined): void {

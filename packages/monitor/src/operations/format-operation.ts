@@ -103,6 +103,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'PROCESS_INSTANCE_SUSPENSION SUSPEND': 'Suspend instance',
   'PROCESS_INSTANCE_SUSPENSION RESUME': 'Resume instance',
   'PROCESS_INSTANCE_MODIFICATION MODIFY': 'Move tokens',
+  'MULTI_INSTANCE SKIP_ROW': 'Skip row',
   'PROCESS_INSTANCE_BUSINESS_ID ASSIGN': 'Assign business ID',
   'PROCESS_INSTANCE_MIGRATION MIGRATE': 'Migrate instance',
   'AD_HOC_SUB_PROCESS_INSTRUCTION ACTIVATE': 'Activate elements',

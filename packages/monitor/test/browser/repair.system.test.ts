@@ -103,6 +103,20 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await page.close();
   });
 
+  it('by skipping a future row of a loop, and then the failed one', async () => {
+    const loop = 'loop.inputCollection="=items" loop.inputElement=item loop.sequential=true';
+    const { page, dialog } = await failed('skipped', loop, { items: ['A', 'B', 'C'] }, 'No account');
+    await page.getByRole('button', { name: 'Skip a row…' }).click();
+    await dialog.getByLabel(/Row number or path/).fill('items[2]');
+    await dialog.getByRole('button', { name: 'Skip row' }).click();
+    await page.getByText('Row skipped.').waitFor();
+    await page.getByRole('button', { name: 'Skip this row…' }).click();
+    await dialog.getByRole('button', { name: 'Skip row' }).click();
+    await page.getByText('pay: 2 of 3 completed').waitFor();
+    expect(await shop.activate('skipped', 1)).toMatchObject([{ variables: { item: 'C' } }]);
+    await page.close();
+  });
+
   it('in several loop items, and drops a preview that arrives late', async () => {
     const loop = 'loop.inputCollection="=items" loop.inputElement=item in.amount="=item.price"';
     const items = [{ price: 10 }, { price: 20 }];

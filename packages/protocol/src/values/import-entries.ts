@@ -8,7 +8,7 @@ import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer, VariantOf, Words } from '../schema/description.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_4, STORED_ONLY_SINCE_1_5 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_4, STORED_ONLY_SINCE_1_5, STORED_ONLY_SINCE_2_1 } from '../schema/since.js';
 import { compensationSubscription } from './compensation-subscription.js';
 import { conditionalSubscription } from './conditional-subscription.js';
 import { decisionRequirements } from './decision-requirements.js';
@@ -90,6 +90,8 @@ const elementInstance = object((field) => ({
   /** This field and the next hold state from earlier migrations of the instance. Only a Grevy source has this information. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
   keptDeclarations: field.listOf(keptDeclaration, STORED_ONLY_SINCE_1_5),
+  /** The numbers of the items of a multi-instance body that an operator has skipped. Only a Grevy source has this information. */
+  skippedItems: field.ints(STORED_ONLY_SINCE_2_1),
 }));
 
 /** Tokens that wait on one incoming flow of a joining gateway. */

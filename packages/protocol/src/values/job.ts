@@ -144,4 +144,17 @@ export const jobIntents = {
    * cause.
    */
   REPORT_SECRET_ERROR: command(101, STORED_ONLY_SINCE_8_10),
+  /** A worker has reported while the job's instance is suspended. Its result waits in a deferred APPLY_RESULT (spec 36 §2.2). */
+  COMPLETION_KEPT: event(102, STORED_ONLY_SINCE_2_1),
+  FAILURE_KEPT: event(103, STORED_ONLY_SINCE_2_1),
+  ERROR_KEPT: event(104, STORED_ONLY_SINCE_2_1),
+  APPLY_RESULT: command(105, STORED_ONLY_SINCE_2_1),
 } as const;
+
+/** The events that keep a worker's result, which are also the states of the job meanwhile. Their order is stored. */
+export const KEPT_JOB_RESULTS = ['COMPLETION_KEPT', 'FAILURE_KEPT', 'ERROR_KEPT'] as const;
+export type KeptJobResult = (typeof KEPT_JOB_RESULTS)[number];
+
+export function isKeptJobResult(name: string | undefined): name is KeptJobResult {
+  return KEPT_JOB_RESULTS.some((each) => each === name);
+}

@@ -1,10 +1,12 @@
 /**
- * MULTI_INSTANCE (spec 30 §14): the input collection of a multi-instance body. The record has the body's element instance key.
+ * MULTI_INSTANCE (spec 30 §14): the input collection of a multi-instance body, and the rows that an operator skips (spec 11 §11.8.7).
+ * An event has the body's element instance key.
  */
 import { DEFAULT_TENANT_ID } from '../enums.js';
-import { event } from '../schema/intents.js';
+import { NO_KEY } from '../key.js';
+import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_2_1, STORED_ONLY_SINCE_8_9 } from '../schema/since.js';
 
 export const multiInstance = object((field) => ({
   /** The JSON text of each item; empty if `isTooLarge`. */
@@ -17,8 +19,20 @@ export const multiInstance = object((field) => ({
    */
   isTooLarge: field.boolean(false, STORED_ONLY_SINCE_8_9),
   sourceVariables: field.identifiers(STORED_ONLY_SINCE_8_9),
+  /** The loop's element ID. This field and the following ones concern a skipped row, and a command may leave each of them out. */
+  loopId: field.identifier('', STORED_ONLY_SINCE_2_1),
+  /** The number of the row's item, counted from 1. */
+  loopCounter: field.int(0, STORED_ONLY_SINCE_2_1),
+  /** The row's path in its list, such as `payments[3]`. A row that an expression computes has none. */
+  path: field.string('', STORED_ONLY_SINCE_2_1),
+  processDefinitionKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_1),
+  /** In ROW_SKIPPED, whether the row was running or had failed. */
+  hasStarted: field.boolean(false, STORED_ONLY_SINCE_2_1),
 }));
 
 export const multiInstanceIntents = {
   INPUT_COLLECTION_EVALUATED: event(0),
+  /** The command has the key of an element instance in or around the loop. */
+  SKIP_ROW: command(100, STORED_ONLY_SINCE_2_1),
+  ROW_SKIPPED: event(101, STORED_ONLY_SINCE_2_1),
 } as const;

@@ -10,6 +10,7 @@ import { object } from '../schema/object.js';
 import { STORED_ONLY_SINCE_1_1, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { compensationSubscription } from './compensation-subscription.js';
 import { conditionalSubscription } from './conditional-subscription.js';
+import { job } from './job.js';
 import { processInstanceBatch } from './process-instance-batch.js';
 import { processInstance } from './process-instance.js';
 import { processMessageSubscription } from './process-message-subscription.js';
@@ -29,6 +30,8 @@ const DEFERRED_VALUES = {
   PROCESS_MESSAGE_SUBSCRIPTION: processMessageSubscription,
   /** A signal command is deferred only if the partition has reached the feature level GREVY_1_1. */
   SIGNAL: signal,
+  /** A job's result is deferred only if the partition has reached the feature level GREVY_2_1. */
+  JOB: job,
 } as const;
 
 export type DeferredValueType = keyof typeof DEFERRED_VALUES;

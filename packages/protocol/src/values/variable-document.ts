@@ -70,13 +70,13 @@ export const variableDocument = object(
     refresh: field.identifiers(STORED_ONLY_SINCE_1_4),
     /** In commands, whether the placeholder of a masked value means that the stored value is kept. */
     keepsMaskedValues: field.boolean(false, STORED_ONLY_SINCE_1_4),
-    /** In commands, whether the sender can read `changes` and structured rejection reasons. A gateway of 1.4 cannot. */
+    /** Gateways set it together with `reportsResult`, because a leader of 2.0.0 gives structured rejection reasons only then. */
     reportsOutcome: field.boolean(false, STORED_ONLY_SINCE_1_5),
-    /** The variables that were changed. It is only set in the response to a command with `reportsOutcome`. */
+    /** It is no longer set, because `report` has the changes. */
     changes: field.listOf(variableChange, STORED_ONLY_SINCE_1_5),
     /**
-     * The names of the variables whose values are hidden from the sender. A gateway of version 1.6 sends these names only if a
-     * placeholder in the command stands for a hidden value that was copied to another variable.
+     * The names of the variables whose values are hidden from the sender. Zeebe's own SetVariables has them only if a placeholder
+     * in the command stands for a hidden value that was copied to another variable.
      */
     maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_6),
     /** The edits by path. This field and the next four are only set in commands, and in UPDATE they require `reportsResult`. */

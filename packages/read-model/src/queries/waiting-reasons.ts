@@ -7,6 +7,7 @@ import {
   ERROR_TYPES,
   JOB_KINDS,
   JOB_LISTENER_EVENT_TYPES,
+  KEPT_JOB_RESULTS,
 } from '@grevy/protocol';
 import { CERTAIN_DEADLOCKS } from '../entities/deadlocks/certain-deadlocks.js';
 import type { DeadlockRow } from '../entities/deadlocks/row.js';
@@ -213,12 +214,14 @@ interface JobColumns extends Pick<
   readonly failures: number;
   readonly priority: number;
   readonly isLeased: number;
+  readonly keptResult: number | null;
   readonly hasTypePolicies: number;
 }
 
 const OF_JOB = `j.key AS job, n.name AS jobType, j.kind, j.listenerEventType, phase, retries, worker, deadlineMs, retryMs,
   errorMessage, ${failuresOf('j.key')} AS failures, ${priorityOfJob('j.key')} AS priority,
   EXISTS (SELECT 1 FROM leasedJobs WHERE job = j.key) AS isLeased,
+  (SELECT result FROM keptJobResults WHERE job = j.key) AS keptResult,
   EXISTS (SELECT 1 FROM jobPolicies p WHERE p.jobType = n.name) AS hasTypePolicies`;
 /**
  * The SQL condition for the jobs that an instance waits for. The job of a job-based user task is excluded, because the task is
@@ -406,7 +409,8 @@ function jobReason(row: JobColumns, database: Database): WaitingReason {
   if (row.phase === JobPhase.BACKING_OFF) {
     return { kind: 'JOB_BACKOFF', ...job, retryDate: dateOf(row.retryMs) ?? '' };
   }
-  if (row.phase !== JobPhase.ACTIVATED) return { kind: 'JOB', ...job };
+  const keptResult = KEPT_JOB_RESULTS[row.keptResult ?? -1];
+  if (row.phase !== JobPhase.ACTIVATED) return { kind: 'JOB', ...job, ...(keptResult && { keptResult }) };
   return {
     kind: 'JOB_ACTIVATED',
     ...job,

@@ -2,7 +2,14 @@
  * The engine's state of a partition at one log position. The read model is restored from it if the records before that position
  * have been compacted, because it contains everything that is still running.
  */
-import type { BatchOperationItem, Key, UserTaskAttributes, ValueOf, ValueType } from '@grevy/protocol';
+import type {
+  BatchOperationItem,
+  KeptJobResult,
+  Key,
+  UserTaskAttributes,
+  ValueOf,
+  ValueType,
+} from '@grevy/protocol';
 
 export interface StateEntry<V extends ValueType> {
   readonly key: Key;
@@ -25,6 +32,7 @@ export interface RunningElement extends StateEntry<'PROCESS_INSTANCE'> {
 
 export interface RunningJob extends StateEntry<'JOB'> {
   readonly phase: 'WAITING' | 'ACTIVATED' | 'BACKING_OFF' | 'BLOCKED';
+  readonly keptResult?: KeptJobResult | undefined;
   readonly createdMs: number;
   /** The attributes of a job-based user task that has been assigned or updated. */
   readonly taskAttributes?: UserTaskAttributes | undefined;

@@ -24,6 +24,10 @@ CREATE TABLE IF NOT EXISTS listenerResults (job INTEGER PRIMARY KEY, isDenied IN
 CREATE TABLE IF NOT EXISTS jobPriorities (job INTEGER PRIMARY KEY, priority INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS leasedJobs (job INTEGER PRIMARY KEY);
 
+-- The results of jobs that wait for a resumption. Records have them only from feature level 14 on, after which no older release
+-- writes the file.
+CREATE TABLE IF NOT EXISTS keptJobResults (job INTEGER PRIMARY KEY, result INTEGER NOT NULL);
+
 -- Job policies and the use of their rates. Records have them only from feature level 6 on, after which no older release writes the file.
 CREATE TABLE IF NOT EXISTS jobPolicies (
   jobType TEXT, partition INTEGER, tenantId TEXT, bpmnProcessId TEXT, elementId TEXT, limitKey INTEGER NOT NULL,

@@ -114,6 +114,7 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   resolution: { operationType: 'RESOLVE' },
   resumption: { operationType: 'RESUME' },
   revocation: { operationType: 'DELETE' },
+  'row-skip': { entityType: 'PROCESS_INSTANCE', operationType: 'MODIFY' },
   suspension: { operationType: 'SUSPEND' },
   'variable-edits': { entityType: 'VARIABLE', operationType: 'UPDATE' },
 };

@@ -38,6 +38,7 @@ import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { CORRECTION_OPERATIONS } from './grevy/correction.js';
+import { ROW_SKIP_OPERATIONS } from './grevy/row-skip.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
 import { NEXT_STEP_OPERATION } from './grevy/next-step.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
@@ -111,6 +112,7 @@ const SINGLE: readonly Operation[] = [
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   ...CORRECTION_OPERATIONS,
+  ...ROW_SKIP_OPERATIONS,
   ...JOB_RECOVERY_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,

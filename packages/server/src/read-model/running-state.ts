@@ -1,7 +1,7 @@
 /** Presents the engine's state of a partition to the read model. The entities are read one by one, and evicted again. */
 import type { EngineState } from '@grevy/engine';
 import type { RunningElement, RunningJob, RunningState, StateEntries } from '@grevy/read-model';
-import { type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import { isKeptJobResult, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 
 const JOB_PHASES = {
   ACTIVATABLE: 'WAITING',
@@ -9,6 +9,9 @@ const JOB_PHASES = {
   ACTIVATED: 'ACTIVATED',
   FAILED: 'BLOCKED',
   ERROR_THROWN: 'BLOCKED',
+  COMPLETION_KEPT: 'WAITING',
+  FAILURE_KEPT: 'WAITING',
+  ERROR_KEPT: 'WAITING',
 } as const;
 
 /**
@@ -111,6 +114,7 @@ function jobOf(state: EngineState, key: Key): RunningJob {
     key,
     value,
     phase: backingOff ? 'BACKING_OFF' : JOB_PHASES[jobState],
+    keptResult: isKeptJobResult(jobState) ? jobState : undefined,
     createdMs: state.elementInstances.get(value.elementInstanceKey)?.startedMs ?? 0,
     taskAttributes: state.userTasks.jobAttributes.get(key),
   };

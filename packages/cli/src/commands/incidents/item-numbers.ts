@@ -2,7 +2,6 @@
 import type { ElementInstance, Incident, SearchPage, Variable } from '@grevy/api';
 import { MAX_LISTED_ROWS } from '../../limits.js';
 import { type RestClient, undefinedIfRejected } from '../../rest/rest-client.js';
-import { sendAll } from '../instances/batch-operation.js';
 
 /** Returns the item numbers by incident key. The map is empty if the user may not read variables. */
 export async function itemNumbersOf(
@@ -17,7 +16,6 @@ export async function itemNumbersOf(
   // A search reads all variables of its instances. So all incidents climb through their scopes together, one level at a time.
   let open = incidents.map((incident) => ({ incident, scopeKey: incident.elementInstanceKey }));
   const keys = () => ({ $in: [...new Set(open.map(({ scopeKey }) => scopeKey))] });
-  const withoutScopes: Incident[] = [];
   while (open.length > 0) {
     const counters = await countersOf({ processInstanceKey, scopeKey: keys() });
     const counterOf = new Map(counters.map(({ scopeKey, value }) => [scopeKey, value]));
@@ -33,14 +31,9 @@ export async function itemNumbersOf(
     const parentOf = new Map(elements.map((each) => [each.elementInstanceKey, each.elementInstanceScopeKey]));
     open = open.flatMap(({ incident, scopeKey: inner }) => {
       const scopeKey = parentOf.get(inner);
-      if (scopeKey === undefined) withoutScopes.push(incident);
       return scopeKey === undefined ? [] : { incident, scopeKey };
     });
   }
-  // A server of 1.7 does not tell the scope of an element.
-  const read = async ({ incidentKey, elementInstanceKey }: Incident) =>
-    numbers.set(incidentKey, (await countersOf({ effectiveIn: elementInstanceKey }, 1))[0]?.value ?? '');
-  await sendAll(withoutScopes, read, 'incidentKey', { json: true });
   return numbers;
 }
 

@@ -1,4 +1,4 @@
-/** Defines the commands that change jobs, and the command that lists the secrets available to jobs. */
+/** Defines the commands that change jobs or skip their rows, and the command that lists the secrets available to jobs. */
 import { Option, type Command } from 'commander';
 import { restAction } from '../../rest/rest-action.js';
 
@@ -23,6 +23,14 @@ export function addJobCommands(program: Command): void {
     .option('--fail <message>', 'fail it without retries, which raises an incident')
     .addOption(new Option('--error <code>', 'throw a BPMN error').conflicts('fail'))
     .action(restAction(async () => (await import('./jobs.js')).endJob));
+  program
+    .command('skip')
+    .summary('Skip a row of a multi-instance loop')
+    .description('Skip a failed, running or future row of a multi-instance loop, whose output stays null')
+    .argument('<key>', 'key of an incident, a job or an element in the row; with a row, also of the instance')
+    .argument('[row]', 'number of the row, counted from 1, or its path, such as payments[3]')
+    .option('--loop <id>', 'id of the multi-instance activity, if several loops run')
+    .action(restAction(async () => (await import('../instances/skip.js')).skip));
   const recovery = (name: string, action: 'retryNow' | 'release') =>
     program
       .command(name)

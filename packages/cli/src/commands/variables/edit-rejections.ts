@@ -9,11 +9,12 @@ const FLAG_SYNTAX: OptionSyntax = {
   force: '--force',
   noRefresh: '--no-refresh-copies',
   set: (path) => `--set ${shellWord(`${path}=VALUE`)}`,
-  skipJob: '"grevy end-job KEY"',
+  skipRow: (loopId) => `"grevy skip KEY ROW --loop ${shellWord(loopId)}"`,
 };
 
 const KINDS_WITH_FLAGS: ReadonlySet<string> = new Set([
   'AMBIGUOUS_NAME',
+  'KEPT_LOOP_ITEM',
   'TOO_MANY_SCOPES',
   'BUDGET_SPENT',
   'TOO_LARGE',

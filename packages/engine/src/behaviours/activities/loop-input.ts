@@ -1,7 +1,7 @@
 /** The input collection of a multi-instance activity, and the loop variables of its inner instances (spec 11 §11.8). */
 import type { MultiInstanceBody } from '@grevy/bpmn';
 import { type FeelValue, metered } from '@grevy/feel';
-import { JSON_NULL, type JsonText, type Key, type ValueOf } from '@grevy/protocol';
+import { JSON_NULL, type JsonText, type Key, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import type { ElementContext } from '../../elements/element.js';
 import { Failure, isFailure } from '../../failure.js';
 import { MAX_INPUT_COLLECTION_SHARE } from '../../limits.js';
@@ -44,7 +44,8 @@ function storedCollection(
 ): InputCollection | Failure {
   const { processing, value } = body;
   const { length } = list.items;
-  const owner = { processInstanceKey: value.processInstanceKey, tenantId: value.tenantId };
+  const { processInstanceKey, tenantId } = value;
+  const empty = VALUE_TYPES.MULTI_INSTANCE.value.create({ processInstanceKey, tenantId });
   const inputCollection: JsonText[] = [];
   let freeBytes = processing.environment.limits.maxBatchBytes * MAX_INPUT_COLLECTION_SHARE;
   for (const item of list.items) {
@@ -54,10 +55,10 @@ function storedCollection(
     freeBytes -= (text.length + 1) * MAX_BYTES_PER_CHARACTER;
     if (freeBytes < 0 && list.sourceVariables !== undefined) {
       const sourceVariables = [...list.sourceVariables.keys()];
-      return { length, event: { ...owner, inputCollection: [], isTooLarge: true, sourceVariables } };
+      return { length, event: { ...empty, isTooLarge: true, sourceVariables } };
     }
   }
-  return { length, event: { ...owner, inputCollection, isTooLarge: false, sourceVariables: [] } };
+  return { length, event: { ...empty, inputCollection } };
 }
 
 interface Items {

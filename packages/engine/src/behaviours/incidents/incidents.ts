@@ -1,5 +1,12 @@
 /** Raises and closes incidents (spec 10 §6, spec 13 §9). */
-import { type ErrorType, type JobValue, type Key, NO_KEY, type ValueOf } from '@grevy/protocol';
+import {
+  type ErrorType,
+  type JobValue,
+  type Key,
+  NO_KEY,
+  NO_RETRIES_ERROR_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
 import { isLoopIncident } from '../../chains/loop-incident.js';
 import type { ElementContext } from '../../elements/element.js';
 import type { Failure } from '../../failure.js';
@@ -60,6 +67,18 @@ export function resumeLoop(
     processing.chain = processing.chains.resumed(errorMessage, command.position);
   const root = state.elementInstances.get(state.rootOf(processInstanceKey));
   if (root !== undefined && !isTerminating(root)) requestRelease(processing, root.key);
+}
+
+/** Stops a job on the engine's own decision. A failure without retries raises an incident that every tool can resolve. */
+export function failWithoutRetries(
+  processing: Processing,
+  key: Key,
+  job: JobValue,
+  errorMessage: string,
+): void {
+  const failed = { ...job, retries: 0, retryBackoff: 0, errorMessage };
+  processing.event('JOB', 'FAILED', key, failed);
+  raiseJobIncident(processing, key, failed, NO_RETRIES_ERROR_TYPES[failed.jobKind], errorMessage);
 }
 
 export function raiseJobIncident(

@@ -10,6 +10,7 @@ import {
   type CommandIntentOf,
 } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
+import type { EngineState } from '../../state/engine-state.js';
 import { isSuspended } from '../../state/suspended-elements.js';
 import { instanceOfTimer } from '../../state/timers.js';
 
@@ -38,6 +39,7 @@ const WAITS: { readonly [V in OwnedValueType]: readonly CommandIntentOf<V>[] } =
   CONDITIONAL_SUBSCRIPTION: ['TRIGGER', 'TRIGGER_BATCH'],
   COMPENSATION_SUBSCRIPTION: ['CONTINUE'],
   PROCESS_MESSAGE_SUBSCRIPTION: ['REOPEN'],
+  JOB: ['APPLY_RESULT'],
 };
 
 /** Defers the command if its process instance is suspended, and returns whether it did. */
@@ -45,7 +47,8 @@ export function deferIfSuspended(processing: Processing, command: AnyRecord): bo
   if (processing.state.suspensions.isEmpty || !waitsForResumption(command)) return false;
   const processInstanceKey =
     command.valueType === 'TIMER' ? instanceOfTimer(command.value) : command.value.processInstanceKey;
-  if (!isSuspended(processing.state, { processInstanceKey, elementInstanceKey: command.key })) return false;
+  const elementInstanceKey = command.valueType === 'JOB' ? command.value.elementInstanceKey : command.key;
+  if (!isSuspended(processing.state, { processInstanceKey, elementInstanceKey })) return false;
   defer(processing, command);
   return true;
 }
@@ -56,7 +59,7 @@ function waitsForResumption(command: AnyRecord): command is AnyRecord & Deferred
 }
 
 export function isDeferrable(command: AnyRecord): command is AnyRecord & DeferredCommand {
-  return command.valueType in WAITS;
+  return command.valueType === 'JOB' ? waitsForResumption(command) : command.valueType in WAITS;
 }
 
 /**
@@ -78,6 +81,19 @@ export function defer(
     deferredMs: processing.now,
   });
   return processing.newEvent('PROCESS_INSTANCE_SUSPENSION', 'COMMAND_DEFERRED', deferred);
+}
+
+/**
+ * Whether a deferred command has to wait further, because its instance is suspended. A cancellation does not end the suspension,
+ * but needs the kept results of its listeners.
+ */
+export function staysDeferred(
+  state: EngineState,
+  { processInstanceKey, commandValue }: ProcessInstanceSuspensionValue,
+): boolean {
+  return commandValue?.type === 'JOB'
+    ? isSuspended(state, commandValue.value)
+    : state.suspensions.has(processInstanceKey);
 }
 
 /**

@@ -7,7 +7,7 @@ import type { EngineState } from '../../state/engine-state.js';
 
 interface MaskedCommand {
   readonly maskedVariables: readonly string[];
-  readonly reportsOutcome?: boolean;
+  readonly reportsResult?: boolean;
 }
 
 /** Caches the masks of each scope per command, because one command may set thousands of variables in a scope. */
@@ -29,7 +29,7 @@ export function masksAt(state: EngineState, scopeKey: Key, command: MaskedComman
 function readMasks(
   state: EngineState,
   scopeKey: Key,
-  { maskedVariables, reportsOutcome }: MaskedCommand,
+  { maskedVariables, reportsResult }: MaskedCommand,
 ): Masks {
   const names = patternOfMaskedNames(maskedVariables);
   const outerOf = (key: Key) =>
@@ -41,7 +41,7 @@ function readMasks(
   }
   // Whether the placeholder `(hidden)` may be stored as ordinary text. That is forbidden in corrections and edits, because a
   // person sends them and may have copied the placeholder from another instance by mistake.
-  const allowsOwnText = reportsOutcome !== true;
+  const allowsOwnText = reportsResult !== true;
   return { names, values: [...values].sort((one, other) => other.length - one.length), allowsOwnText };
 }
 

@@ -4,7 +4,7 @@
  */
 import { type CatchUpValue, type Key, keyToText, partitionOfKey } from '@grevy/protocol';
 import { nextCommandOfCatchUp } from '../../behaviours/instances/catch-up.js';
-import { releaseCommand } from '../../behaviours/instances/suspension.js';
+import { releaseCommand, staysDeferred } from '../../behaviours/instances/suspension.js';
 import { sendAfterBatch } from '../../delivery/addressed-command.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { CommandHandler } from '../handler.js';
@@ -45,7 +45,7 @@ function releaseEvent(processing: Processing, key: Key, value: CatchUpValue): vo
   const { timers, suspensions } = processing.state;
   processing.event('CATCH_UP', 'EVENT_RELEASED', key, value);
   const command = suspensions.deferredCommands.get(key);
-  if (command !== undefined && !suspensions.has(command.processInstanceKey))
+  if (command !== undefined && !staysDeferred(processing.state, command))
     releaseCommand(processing, key, command);
   const timer = timers.get(key);
   if (timer?.isSuspended !== false) return;

@@ -22,6 +22,7 @@ import { completeNativeUserTask, findUserTask, jobBasedUserTask } from '../user-
 import { completeAdHocJob } from './complete-ad-hoc-job.js';
 import { completeTaskListenerJob } from './complete-task-listener-job.js';
 import { checkState, findJob, noSuchJob, REPORTABLE_STATES, type KeyedJob } from './job-precondition.js';
+import { applyOrKeep } from './keep-result.js';
 
 /**
  * The target of JOB COMPLETE. It may be a native user task, so that programs that complete tasks as jobs work with native tasks
@@ -58,11 +59,15 @@ export const completeJob = guarded<'JOB', Completed>({
     if (isUserTask(subject) && value.businessId !== '')
       processing.rejectAndRespond('INVALID_ARGUMENT', NO_ID_WITH_USER_TASK);
     else if (isUserTask(subject)) completeNativeUserTask(processing, subject, value.variables, '');
-    // A command with a job type completes a job-based user task. Its sender has not activated the job, so no lease is checked.
-    else if (value.type !== '' || checkLease(processing, subject, 'complete', value))
-      completeCheckedJob(processing, subject, value);
+    else applyOrKeep(processing, subject, value, 'COMPLETION_KEPT', applyCompletion);
   },
 });
+
+export function applyCompletion(processing: Processing, job: KeyedJob, value: JobValue): void {
+  // A command with a job type completes a job-based user task. Its sender has not activated the job, so no lease is checked.
+  if (value.type !== '' || checkLease(processing, job, 'complete', value))
+    completeCheckedJob(processing, job, value);
+}
 
 function isUserTask(subject: Completed): subject is UserTaskValue {
   return 'userTaskKey' in subject;

@@ -1,5 +1,5 @@
 /** The checks that every job command runs first, with the rejection messages of spec 13 §3. */
-import { type JobValue, keyToText, type Key } from '@grevy/protocol';
+import { isKeptJobResult, type JobValue, keyToText, type Key } from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import type { Job, JobState } from '../../state/job.js';
@@ -45,9 +45,12 @@ export function checkState(
   allowedStates: readonly JobState[],
 ): boolean {
   if (allowedStates.includes(job.state)) return true;
+  const explanation = isKeptJobResult(job.state)
+    ? '. An earlier result has been accepted, and takes effect when the instance is resumed'
+    : '';
   processing.rejectAndRespond(
     'INVALID_STATE',
-    `Expected to ${verb} job with key '${keyToText(job.key)}', but it is in state '${job.state}'`,
+    `Expected to ${verb} job with key '${keyToText(job.key)}', but it is in state '${job.state}'${explanation}`,
   );
   return false;
 }

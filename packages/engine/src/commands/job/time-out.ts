@@ -1,6 +1,6 @@
 /** JOB TIME_OUT: a worker did not report in time (spec 13 §3.6). */
-import { jobPolicyName, keyToText, NO_RETRIES_ERROR_TYPES } from '@grevy/protocol';
-import { raiseJobIncident } from '../../behaviours/incidents/incidents.js';
+import { jobPolicyName, keyToText } from '@grevy/protocol';
+import { failWithoutRetries } from '../../behaviours/incidents/incidents.js';
 import { publishWork } from '../../behaviours/jobs/jobs.js';
 import { timeoutPolicyOf } from '../../job-policies/timeouts.js';
 import type { Job } from '../../state/job.js';
@@ -21,13 +21,10 @@ export const timeOutJob: CommandHandler<'JOB'> = {
     const { state, policyState } = processing.state.jobs.getOrThrow(key);
     if (policy === undefined || state === 'SUSPENDED' || policyState.timeouts < policy.maxTimeouts)
       return publishWork(processing, job.value);
-    // The job fails without retries, because that raises an incident that every tool can resolve (spec 38 §2).
     const errorMessage =
       `The job has timed out as often as the job policy '${jobPolicyName(policy)}' allows (maxTimeouts: ${policy.maxTimeouts}). ` +
       `Check whether its worker crashes or needs a longer timeout.`;
-    const failed = { ...job.value, retries: 0, retryBackoff: 0, errorMessage };
-    processing.event('JOB', 'FAILED', key, failed);
-    raiseJobIncident(processing, key, failed, NO_RETRIES_ERROR_TYPES[failed.jobKind], errorMessage);
+    failWithoutRetries(processing, key, job.value, errorMessage);
   },
 };
 
@@ -43,5 +40,9 @@ function whyNot(job: Job | undefined): string {
       return 'it is marked as failed and is not activated';
     case 'ERROR_THROWN':
       return 'it has thrown an error and is not activated';
+    case 'COMPLETION_KEPT':
+    case 'FAILURE_KEPT':
+    case 'ERROR_KEPT':
+      return 'its worker has reported a result';
   }
 }

@@ -17,13 +17,13 @@ export const CONCURRENT_COMMAND: Violation =
 
 /**
  * Returns a violation if a suspension has deferred a command that depends on the old process model. Deferred commands of timers
- * and subscriptions are allowed, because they use only keys, which a migration keeps.
+ * and subscriptions, and the kept results of jobs, are allowed, because they use only keys, which a migration keeps.
  */
 export function deferredStep({
   processing: { state },
   processInstanceKey,
 }: Migration): Violation | undefined {
-  const goByKeys = ['TIMER', 'PROCESS_MESSAGE_SUBSCRIPTION', 'CONDITIONAL_SUBSCRIPTION', 'SIGNAL'];
+  const goByKeys = ['TIMER', 'PROCESS_MESSAGE_SUBSCRIPTION', 'CONDITIONAL_SUBSCRIPTION', 'SIGNAL', 'JOB'];
   for (const [, { commandValue }] of state.suspensions.commandsOf(processInstanceKey)) {
     if (goByKeys.includes(commandValue?.type ?? '')) continue;
     return state.suspensions.has(processInstanceKey)

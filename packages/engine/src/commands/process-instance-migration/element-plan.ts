@@ -4,6 +4,7 @@ import type { EvaluatedJob } from '../../behaviours/jobs/job-creation.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import type { TakenSequenceFlow } from '../../state/element-instance.js';
+import { isFinished } from '../../state/job.js';
 import type { MessageStartLock } from '../../state/message-start-event-subscriptions.js';
 import { mapCatchEvents } from './catch-event-mapping.js';
 import { planCompensations, type CompensationChange } from './compensation-plan.js';
@@ -83,10 +84,14 @@ function planWork(
   mapped: MappedInstance,
   context: ElementContext,
 ): Pick<ElementPlan, 'userTask' | 'jobHeaders' | 'inputs' | 'newJob' | 'kept'> | Violation {
+  // A new job would repeat the work whose result waits for the resumption.
+  const isDone = isFinished(migration.processing.state.jobs.get(mapped.instance.jobKey));
   const differences = [
     ...elementDifferences(migration, mapped, context),
     ...listenerDifferences(migration, mapped, context),
-  ];
+  ].map((each): Difference =>
+    isDone && each.remedy === 'RECREATE_JOB' ? { ...each, remedy: 'NONE' } : each,
+  );
   const remedied = differences.filter((each) => isRemedied(migration, each));
   const inputs = planInputs(mapped, context, remedied);
   if (isViolation(inputs)) return inputs;
@@ -96,7 +101,7 @@ function planWork(
   if (isViolation(userTask)) return userTask;
   const jobHeaders = planJobHeaders(migration, mapped, context);
   if (isViolation(jobHeaders)) return jobHeaders;
-  const newJob = planJob(migration, mapped, context, { remedied, inputs });
+  const newJob = isDone ? undefined : planJob(migration, mapped, context, { remedied, inputs });
   if (isViolation(newJob)) return newJob;
   return {
     userTask,

@@ -9,6 +9,7 @@ import {
 } from '../../behaviours/user-tasks/user-task-properties.js';
 import type { ElementContext } from '../../elements/element.js';
 import { isFailure } from '../../failure.js';
+import { isFinished } from '../../state/job.js';
 import { jobBasedUserTask } from '../user-task/requested-changes.js';
 import { formInTarget } from './form-plan.js';
 import { isViolation, type MappedInstance, type Migration, type Violation } from './migration.js';
@@ -40,9 +41,10 @@ export function planUserTask(
   const native = processing.state.userTasks.ofElement(instance.key);
   if (native === undefined) {
     const task = jobBasedUserTask(processing, instance.jobKey);
-    return task && target.implementation === 'native'
-      ? replaceJob(migration, context, target, task)
-      : undefined;
+    if (task === undefined || target.implementation !== 'native') return undefined;
+    return isFinished(processing.state.jobs.get(instance.jobKey))
+      ? `the job-based user task with id '${source.id}' has a result that waits for the resumption, and would be lost in a native one. Resume the instance first.`
+      : replaceJob(migration, context, target, task);
   }
   if (target.implementation !== 'native') {
     return (

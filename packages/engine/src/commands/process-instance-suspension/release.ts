@@ -5,7 +5,7 @@
  */
 import { isKey, type Key, NO_KEY, type ProcessInstanceSuspensionValue } from '@grevy/protocol';
 import { publishWork } from '../../behaviours/jobs/jobs.js';
-import { releaseCommand, suspensionValue } from '../../behaviours/instances/suspension.js';
+import { releaseCommand, staysDeferred, suspensionValue } from '../../behaviours/instances/suspension.js';
 import type { Processing } from '../../kernel/processing.js';
 import { MAX_CHILDREN_PER_BATCH_COMMAND } from '../../limits.js';
 import { isSuspended } from '../../state/suspended-elements.js';
@@ -32,8 +32,6 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
       publishWork(processing, job);
       count += 1;
     }
-    // Release no deferred commands if the instance is being canceled or has been suspended again.
-    if (state.suspensions.has(processInstanceKey)) return;
     for (const [key, command] of state.suspensions.commandsOf(processInstanceKey)) {
       // `commandKey` is the last command that was deferred when this release began. A released command may be deferred again
       // under a higher key, because of a new incident. Without this bound, it would be released again and again.
@@ -41,6 +39,7 @@ export const releaseSuspendedWork: CommandHandler<'PROCESS_INSTANCE_SUSPENSION'>
       // This command delivers an event that occurred while the instance was suspended. It is skipped here, because such events
       // are released separately, in chronological order with the timers that were missed.
       if (state.catchUps.missedEvents.has(key)) continue;
+      if (staysDeferred(state, command)) continue;
       if (isFull()) {
         const commandKey =
           value.commandKey > 0 ? value.commandKey : lastDeferredKey(processing, processInstanceKey);

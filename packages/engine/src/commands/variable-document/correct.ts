@@ -4,7 +4,6 @@ import { findEditedVariables } from '../../corrections/edit-targets.js';
 import { type FailedStep, failedStepOf } from '../../corrections/failed-step.js';
 import { planCorrection } from '../../corrections/plan-correction.js';
 import { CorrectionRejection } from '../../corrections/rejection.js';
-import { changesOf } from '../../corrections/report/changes.js';
 import { reportOn } from '../../corrections/report/report.js';
 import { allWritesOf, finishWrites, updateOf, writeVariables } from '../../corrections/plan/write-plan.js';
 import type { Processing } from '../../kernel/processing.js';
@@ -39,21 +38,16 @@ export const correctVariables = guarded<'VARIABLE_DOCUMENT', ReadonlyMap<Key, In
     // Planning has used up part of the budget for evaluating expressions. The report gets a fresh budget, and so do the writes,
     // which make conditions and loops evaluate the new values.
     processing.expressionBudget.renew();
-    const report = value.reportsResult ? reportOn(processing, plan, edits.compared) : '';
+    const report = reportOn(processing, plan, edits.compared);
     processing.expressionBudget.renew();
     const updates = writeVariables(processing, plan.writes);
     finishWrites(processing, plan);
-    const changes = value.reportsOutcome && !value.reportsResult ? changesOf(plan.applied) : [];
     // A correction that changes no variable still writes one empty UPDATED event.
     const empty = steps.slice(0, 1).map(({ incident }) => updateOf(incident.processInstanceKey, []));
     for (const [index, update] of (updates.length > 0 ? updates : empty).entries()) {
       const key = processing.newEvent('VARIABLE_DOCUMENT', 'UPDATED', update);
       if (index === 0)
-        processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, {
-          ...updateOf(update.scopeKey, []),
-          changes,
-          report,
-        });
+        processing.respond('VARIABLE_DOCUMENT', 'UPDATED', key, { ...updateOf(update.scopeKey, []), report });
     }
   },
   onError: rejectIfBudgetSpent,

@@ -1,6 +1,6 @@
 /**
- * Rejects a correction or an edit. The log gets the reason as text, and a sender can also request a structured reason (spec 13
- * §9.7).
+ * Rejects a correction or an edit. The log and Zeebe's own SetVariables get the reason as text, and any other sender gets a
+ * structured reason (spec 13 §9.7).
  */
 import { NO_KEY, type RecordOf, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
 import { encodeCorrectionReason } from '@grevy/protocol/correction-reason';
@@ -26,7 +26,7 @@ export function reject(
     type,
     reason,
   );
-  const isTyped = value.reportsOutcome && rejection instanceof CorrectionRejection;
+  const isTyped = value.reportsResult && rejection instanceof CorrectionRejection;
   processing.respondRejected(type, isTyped ? encodeCorrectionReason(rejection.cause) : reason);
 }
 
@@ -36,8 +36,8 @@ export function rejectIfBudgetSpent(processing: Processing, { value }: Command, 
   return error instanceof BudgetSpentError;
 }
 
-export function rejectTooLarge(processing: Processing, { value: { reportsOutcome } }: Command): boolean {
-  const value = VALUE_TYPES.VARIABLE_DOCUMENT.value.create({ scopeKey: NO_KEY, reportsOutcome });
+export function rejectTooLarge(processing: Processing, { value: { reportsResult } }: Command): boolean {
+  const value = VALUE_TYPES.VARIABLE_DOCUMENT.value.create({ scopeKey: NO_KEY, reportsResult });
   reject(processing, value, new CorrectionRejection({ kind: 'TOO_LARGE' }));
   return true;
 }

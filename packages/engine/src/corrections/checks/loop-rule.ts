@@ -6,26 +6,23 @@ import { MAX_PATH_STEPS, memoize } from '@grevy/protocol';
 import type { LoopFault, LoopProblem } from '@grevy/protocol/correction-reason';
 import type { JsonTree } from '@grevy/protocol/json-tree';
 import { formatVariablePath, type VariablePath } from '@grevy/protocol/variable-path';
-import { LOOP_COUNTER } from '../../behaviours/activities/loop-input.js';
 import { areEqual } from '../edited-values.js';
 import { repeatsActivation, scopesAround } from '../failed-step.js';
-import { linksOfExpression, linksOfSource, overlap, type Part, WHOLE } from '../links.js';
+import { linksOfExpression, linksOfSource, overlap, type Part } from '../links.js';
 import { type Body, keepsPositions } from '../loops/loop-rows.js';
-import { expressionTextsOf, linksOfNode, nodesBelow } from '../model-reads.js';
+import { readsByPosition, usesPositions } from '../loops/positional-lists.js';
 import { originsOf } from '../origins.js';
 import { treeOf } from '../parsed-variables.js';
 import type { ChangePlan } from '../plan/change-plan.js';
 import type { ChangedLoop } from '../plan/changed-loop.js';
 import { type ChangedView, influenceOn, type ReachedVariable } from '../plan/reached-variables.js';
-import { mayReadVariable } from '../report/decision-inputs.js';
 
 interface BrokenList {
   readonly path: VariablePath;
+  /** The list before the change. */
+  readonly rows: JsonTree;
   readonly problem: LoopProblem;
 }
-
-/** Matches a list that is read at a computed position, such as `accounts[row.number]` or `accounts[i + 1]`. */
-const COMPUTED_INDEX = /[\w)`]\[\s*[a-z_][\w.]*\s*([+-]\s*\d+\s*)?\]/i;
 
 export function findLoopFault(plan: ChangePlan): LoopFault | undefined {
   for (const { body, written } of plan.runningLoops) {
@@ -34,7 +31,10 @@ export function findLoopFault(plan: ChangePlan): LoopFault | undefined {
     const loop = plan.loops.get(body.key);
     const broken = [...written.values()]
       .flatMap(brokenListsOf)
-      .find(({ path }) => sources.some((source) => overlap(source, path)) || readsByPosition(body, path));
+      .find(
+        ({ path, rows }) =>
+          sources.some((source) => overlap(source, path)) || readsByPosition(body, path, rows),
+      );
     const hidden = listBehindOutput(plan, body);
     const former = formerListOf(plan, body, written);
     const problem =
@@ -104,8 +104,9 @@ const brokenListsOf = memoize(
           visit([...path, field], child, after?.children.get(field));
       if (before?.isList !== true) return;
       if (after?.isList !== true || after.children.size !== before.children.size)
-        broken.push({ path, problem: 'LENGTH' });
-      else if (mayMoveRows(before, after, own, edits !== undefined)) broken.push({ path, problem: 'ORDER' });
+        broken.push({ path, rows: before, problem: 'LENGTH' });
+      else if (mayMoveRows(before, after, own, edits !== undefined))
+        broken.push({ path, rows: before, problem: 'ORDER' });
     };
     visit([name], treeOf(scope.processing, previous), treeOf(scope.processing, value ?? uncovered));
     return broken;
@@ -138,8 +139,7 @@ function selectionProblem(loop: ChangedLoop): LoopProblem | undefined {
   const expected = before.selected.map((row) => loop.changeOf(row)?.after ?? row.text);
   const actual = after.selected.map(({ text }) => text);
   if (!haveSameTexts(expected, actual)) return 'SELECTION';
-  if (String(expected) !== String(actual) && (readsAgain(loop) || readersByPosition(body).length > 0))
-    return 'SELECTION';
+  if (String(expected) !== String(actual) && (readsAgain(loop) || usesPositions(body))) return 'SELECTION';
   const computed = editedRows.filter(({ list }) => list === undefined);
   const isExchange = haveSameTexts(
     computed.map(({ text }) => text),
@@ -182,29 +182,3 @@ function itemsProblem(loop: ChangedLoop): LoopProblem | undefined {
   });
   return isMissed ? 'UNMATCHED' : undefined;
 }
-
-function readsByPosition(body: Body, list: VariablePath): boolean {
-  return readersByPosition(body).some(
-    (node) =>
-      linksOfNode(node).some(({ source }) => overlap(source, list)) ||
-      ('calledDecision' in node && mayReadVariable(body, node.calledDecision.decisionId, list[0], [WHOLE])),
-  );
-}
-
-/**
- * Returns all steps of a loop that uses positions, and none of any other loop. Mappings may pass a position or a list on under
- * another name, so every list that such a loop reads counts as read by position.
- */
-const readersByPosition = memoize((body: Body) => {
-  const nodes = nodesBelow(body);
-  const usesPositions =
-    body.element.loop.inputElement === undefined ||
-    nodes.some(
-      (node) =>
-        linksOfNode(node).some(({ source }) => source[0] === LOOP_COUNTER) ||
-        expressionTextsOf(node).some((text) => COMPUTED_INDEX.test(text)) ||
-        ('calledDecision' in node &&
-          mayReadVariable(body, node.calledDecision.decisionId, LOOP_COUNTER, [WHOLE])),
-    );
-  return usesPositions ? nodes : [];
-});

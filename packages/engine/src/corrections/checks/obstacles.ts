@@ -2,6 +2,7 @@
 import { documentEntries, EMPTY_DOCUMENT, type JsonText } from '@grevy/protocol';
 import type { CorrectionObstacle } from '@grevy/protocol/correction-reason';
 import { isFlowNode } from '../../elements/transitions.js';
+import { isFinished } from '../../state/job.js';
 import { variableOf } from '../../state/variable-scopes.js';
 import { type Copy, inputCopiesOf, targetsOf, textOf, valueOf } from '../copies.js';
 import { type FailedStep, mayUpdate, scopeOf } from '../failed-step.js';
@@ -31,18 +32,17 @@ export function findOutdatedCopies(plan: ChangePlan, checksAll: boolean): Correc
 }
 
 /**
- * Finds the copies that cannot follow, although work that has not started would read them. A job that a worker has taken may keep
- * its copies, because that worker may have changed them on purpose.
+ * Finds the copies that cannot follow, although work that has not started would read them. That includes the next attempt of a
+ * job, which any job may need until its worker has finished it.
  */
 export function findUnfollowedCopies(plan: ChangePlan): CorrectionObstacle | undefined {
   const { refreshes, given } = plan.request;
   for (const { scope, own } of refreshes === 'ALL' && given.length > 0 ? plan.scopes.values() : []) {
     const { state } = scope.processing;
     const job = state.jobs.get(state.instanceOf(scope.key).jobKey);
-    const isTaken =
-      job?.value.jobKind === 'BPMN_ELEMENT' && !['ACTIVATABLE', 'SUSPENDED'].includes(job.state);
+    if (job?.value.jobKind === 'BPMN_ELEMENT' && isFinished(job)) continue;
     const copies = own
-      .filter((copy) => !isTaken && copy.stale !== undefined && plan.isUsed(copy))
+      .filter((copy) => copy.stale !== undefined && plan.isUsed(copy))
       .map(({ name }) => ({ name, ...scopeOf(scope), isRefreshable: false }));
     if (copies.length > 0) return { kind: 'OUTDATED_COPIES', stepId: scope.element.id, copies };
   }

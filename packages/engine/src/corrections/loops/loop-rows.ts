@@ -190,6 +190,11 @@ function storedItemsOf(body: Body): readonly JsonText[] | undefined {
 export function rowPathOf(body: ElementContext | undefined, key: Key): VariablePath | undefined {
   if (body?.element.elementType !== 'MULTI_INSTANCE_BODY') return undefined;
   const { items } = loopRowsOf({ ...body, element: body.element });
-  const row = items[body.processing.state.instanceOf(key).loopCounter - 1]?.row;
+  return pathOfItem(items[body.processing.state.instanceOf(key).loopCounter - 1]);
+}
+
+/** Returns the path of an item's row, or undefined if no list has that row. */
+export function pathOfItem(item: Item | undefined): VariablePath | undefined {
+  const row = item?.row;
   return row?.list && [...row.list, row.position];
 }

@@ -74,7 +74,7 @@ function storeItems(body: Body, inputCollection: readonly JsonText[]): void {
     ? evaluateInputCollection(body, { stores: true })
     : {
         length: inputCollection.length,
-        event: { processInstanceKey, tenantId, inputCollection, isTooLarge: false, sourceVariables: [] },
+        event: VALUE_TYPES.MULTI_INSTANCE.value.create({ processInstanceKey, tenantId, inputCollection }),
       };
   if (processing.expressionBudget.isSpent) throw new BudgetSpentError();
   if (isFailure(collection) || collection.event === undefined || collection.length !== inputCollection.length)

@@ -1,5 +1,5 @@
 /** Tells the sender which variables a correction has changed (spec 13 §9.7). The report has names, but no values. */
-import type { JsonText, VariableChange } from '@grevy/protocol';
+import type { JsonText } from '@grevy/protocol';
 import type { ReportedChange } from '@grevy/protocol/correction-report';
 import type { VariablePath } from '@grevy/protocol/variable-path';
 import { MAX_REPORTED_CHANGES, MAX_REPORTED_LOST_FIELDS } from '../../limits.js';
@@ -14,14 +14,6 @@ interface Change extends Pick<ReachedVariable, 'scope' | 'name'> {
   readonly value: JsonText | undefined;
   readonly isGiven: boolean;
   readonly path?: VariablePath | undefined;
-}
-
-/** Lists the changed variables in the simple format for a gateway that has not asked for a full report. */
-export function changesOf(variables: readonly ReachedVariable[]): readonly VariableChange[] {
-  return reportedChanges(variables.filter(({ value, previous }) => value !== previous)).flatMap(
-    ({ kind, path: _path, changedCount: _count, ...change }) =>
-      kind === 'REMOVED' ? [] : { kind, ...change },
-  );
 }
 
 export function reportedChanges(variables: readonly ReachedVariable[]): readonly ReportedChange[] {

@@ -35,6 +35,20 @@ export function mayReadVariable(
   return words === undefined || words.has(name) || (mayChangeCount && words.has(`count(${name})`));
 }
 
+/** Returns the DMN files of all deployed versions of a decision. A decision whose ID is computed has none. */
+export function filesOfDecision(
+  { processing: { state }, value }: ElementContext,
+  decisionId: Expression,
+): readonly Uint8Array[] {
+  if (decisionId.kind !== 'static') return [];
+  const keys = state.decisionVersions.get(tenantScoped(value.tenantId, decisionId.text))?.keys ?? [];
+  return keys.flatMap(
+    (key) =>
+      state.decisionRequirements.get(state.decisions.getOrThrow(key).value.decisionRequirementsKey)?.value
+        .resource ?? [],
+  );
+}
+
 /** Returns the words in all deployed versions of a decision, or undefined if some version cannot be searched. */
 function wordsOf({ state }: Processing, id: string): Words {
   const keys = state.decisionVersions.get(id)?.keys;

@@ -2,6 +2,7 @@
  * Lists the values, such as local copies and activated jobs, that stay as they are although the request changes the variable that
  * they came from (spec 13 §9.7).
  */
+import { isFinished } from '../../state/job.js';
 import type { CatchEvent, Expression } from '@grevy/bpmn';
 import { JSON_NULL, type JsonText } from '@grevy/protocol';
 import type { KeptValueKind, NamedRows } from '@grevy/protocol/correction-reason';
@@ -258,7 +259,8 @@ function keptProperties(changed: ChangedScope): readonly KeptValue[] {
  */
 function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolean): readonly KeptValue[] {
   const { state } = scope.processing;
-  if (state.jobs.get(state.instanceOf(scope.key).jobKey)?.state !== 'ACTIVATED') return [];
+  const job = state.jobs.get(state.instanceOf(scope.key).jobKey);
+  if (job?.state !== 'ACTIVATED' && !isFinished(job)) return [];
   const hasInputs = isFlowNode(scope) && scope.element.inputMappings !== undefined;
   return [...(hasInputs ? own : reached.values())]
     .filter(({ edits }) => isRefreshed || edits !== undefined)
@@ -289,7 +291,7 @@ function keptRows(plan: ChangePlan, loop: ChangedLoop): readonly KeptValue[] {
 /** Reports the loop whose rule the sender has overridden. */
 function forcedLoop({ request: { forcedFault }, scopes }: ChangePlan): readonly KeptValue[] {
   if (forcedFault === undefined) return [];
-  const { stepId, list = '' } = forcedFault;
+  const { stepId, list } = forcedFault;
   const body = [...scopes.values()].find(({ scope, loop }) => loop && scope.element.id === stepId)?.scope;
   return body ? [{ ...placeOf(body), kind: 'LOOP', name: list, isChanged: true, isUncertain: true }] : [];
 }

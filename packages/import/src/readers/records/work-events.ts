@@ -85,6 +85,11 @@ export function foldJob({ instances }: FoldedState, { key, intent, value, timest
     case 'UPDATED':
     case 'MIGRATED':
       return changeJob(element, key, { value: stored });
+    // These events are not exported. The finding `suspended-instance` warns of what they keep.
+    case 'COMPLETION_KEPT':
+    case 'FAILURE_KEPT':
+    case 'ERROR_KEPT':
+      return;
     default:
       return intent satisfies never;
   }

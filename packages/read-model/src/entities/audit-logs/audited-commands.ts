@@ -80,6 +80,7 @@ export const AUDIT_RULES: {
   PROCESS_INSTANCE_MIGRATION: { entityType: 'PROCESS_INSTANCE', operations: { MIGRATE: 'MIGRATE' } },
   // The published API has no entity type for timers, so a change of a timer counts as a change of its process instance.
   TIMER: { entityType: 'PROCESS_INSTANCE', operations: { FIRE: 'MODIFY', RESCHEDULE: 'MODIFY' } },
+  MULTI_INSTANCE: { entityType: 'PROCESS_INSTANCE', operations: { SKIP_ROW: 'MODIFY' } },
   HISTORY_DELETION: { entityType: 'PROCESS_INSTANCE', operations: { DELETE: 'DELETE' } },
   VARIABLE_DOCUMENT: {
     entityType: 'VARIABLE',
@@ -213,7 +214,6 @@ export const AUDIT_RULES: {
   MESSAGE_BATCH: INTERNAL,
   MESSAGE_START_EVENT_SUBSCRIPTION: INTERNAL,
   MESSAGE_SUBSCRIPTION: INTERNAL,
-  MULTI_INSTANCE: INTERNAL,
   PROCESS: INTERNAL,
   MESSAGE_QUEUE: INTERNAL,
   CATCH_UP: INTERNAL,

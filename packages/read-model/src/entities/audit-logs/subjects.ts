@@ -17,7 +17,7 @@ import {
   type UserTaskValue,
   type ValueOf,
 } from '@grevy/protocol';
-import { RESTART_LABEL } from '@grevy/protocol/audited-kinds';
+import { RESTART_LABEL, SKIPPED_ROW_LABEL } from '@grevy/protocol/audited-kinds';
 import { keyOrNull, type Tables } from '../../projection/tables.js';
 import { placeOf, tenantOfSender } from '../commands/command-place.js';
 import { entityKeyOfId, subjectOfIdentity, subjectOfReadyRole } from './identity-subjects.js';
@@ -177,6 +177,18 @@ export function subjectOfOutcome({ valueType, intent, key, value }: AnyRecord): 
       return { entityKey: key, deployment: key };
     case 'PROCESS_INSTANCE_BUSINESS_ID':
       return { description: `Business ID '${value.businessId}' assigned` };
+    case 'MULTI_INSTANCE': {
+      // The command may have named an element of another instance in the loop's call hierarchy.
+      const {
+        processInstanceKey: instance,
+        processDefinitionKey: definition,
+        path,
+        loopCounter,
+        loopId,
+      } = value;
+      const description = `${SKIPPED_ROW_LABEL} ${path || `item ${loopCounter}`} of the loop '${loopId}'`;
+      return { entityKey: instance, instance, definition, elementInstance: key, description };
+    }
     case 'MESSAGE_CORRELATION':
     case 'PROCESS_INSTANCE_CREATION': {
       const { processInstanceKey: instance, processDefinitionKey: definition, tenantId } = value;

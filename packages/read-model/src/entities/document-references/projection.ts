@@ -3,7 +3,6 @@
  * former value is kept too.
  */
 import type { MessageValue } from '@grevy/protocol';
-import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 import { referencesIn } from './references.js';
@@ -21,20 +20,29 @@ export const RENEW_REFERENCE =
 export const INSERT_REFERENCE = `INSERT ${INTO_REFERENCES} VALUES (?, ?, ?, ?, ?, ?) ${RENEW_REFERENCE}`;
 
 /**
- * Projects the document references of published messages. `applyVariable` handles those of variables, because variables also come
- * from imports and from the engine's state.
+ * Projects the document references of published messages and of kept job results, which may never become variables.
+ * `applyVariable` handles those of variables, because variables also come from imports and from the engine's state.
  */
 export function projectDocumentReferences(tables: Tables): Projector<never> {
   return {
-    everyRecord: ({ valueType, intent, key, value }) => {
+    everyRecord: ({ valueType, intent, key, value, timestamp }) => {
       if (valueType === 'MESSAGE' && intent === 'PUBLISHED') noteDocumentsOfMessage(tables, key, value);
+      if (valueType !== 'PROCESS_INSTANCE_SUSPENSION' || value.commandValue?.type !== 'JOB') return;
+      const result = value.commandValue.value;
+      noteDocumentsOfInstance(tables, { value: { ...result, value: result.variables }, timestamp });
     },
   };
 }
 
+interface WrittenValue {
+  readonly value: string;
+  readonly processInstanceKey: number;
+  readonly tenantId: string;
+}
+
 export function noteDocumentsOfInstance(
   { statements }: Tables,
-  { value, timestamp }: ProjectedEvent<'VARIABLE'>,
+  { value, timestamp }: { readonly value: WrittenValue; readonly timestamp: number },
 ): void {
   for (const { document, proof } of referencesIn(value.value))
     statements.add(INSERT_REFERENCE, value.processInstanceKey, document, proof, value.tenantId, 0, timestamp);

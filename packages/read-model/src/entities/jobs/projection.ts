@@ -1,5 +1,12 @@
 /** Projects JOB and JOB_BATCH events. */
-import { JOB_KINDS, JOB_LISTENER_EVENT_TYPES, NO_CATCH_EVENT_FOUND, type ValueOf } from '@grevy/protocol';
+import {
+  JOB_KINDS,
+  JOB_LISTENER_EVENT_TYPES,
+  KEPT_JOB_RESULTS,
+  type KeptJobResult,
+  NO_CATCH_EVENT_FOUND,
+  type ValueOf,
+} from '@grevy/protocol';
 import { MAX_FAILURE_MESSAGE_LENGTH } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { Projector } from '../../projection/projector.js';
@@ -33,6 +40,13 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
     case 'FAILED':
       change('FAILED', phaseAfterFailure(value));
       noteFailure(tables, event);
+      noteKeptResult(tables, event.key, undefined);
+      break;
+    case 'COMPLETION_KEPT':
+    case 'FAILURE_KEPT':
+    case 'ERROR_KEPT':
+      tables.jobs.change(job, { phase: JobPhase.WAITING, updatedMs: event.timestamp });
+      noteKeptResult(tables, event.key, intent);
       break;
     case 'COMPLETED':
       change(intent, JobPhase.ENDED);
@@ -44,6 +58,7 @@ export function applyJob(tables: Tables, event: ProjectedEvent<'JOB'>): void {
     case 'ERROR_THROWN':
       change(intent, value.elementId === NO_CATCH_EVENT_FOUND ? JobPhase.BLOCKED : JobPhase.ENDED);
       if (job.phase === JobPhase.BLOCKED) noteUncaughtError(tables, event);
+      noteKeptResult(tables, event.key, undefined);
       break;
     case 'RETRIES_UPDATED':
       change(intent, job.phase);
@@ -92,6 +107,16 @@ export function notePriority(tables: Tables, key: number, priority: number): voi
 
 export function noteLease(tables: Tables, key: number): void {
   tables.statements.add('INSERT OR IGNORE INTO leasedJobs (job) VALUES (?)', key);
+}
+
+export function noteKeptResult({ statements }: Tables, key: number, result: KeptJobResult | undefined): void {
+  if (result === undefined) statements.add('DELETE FROM keptJobResults WHERE job = ?', key);
+  else
+    statements.add(
+      'INSERT OR REPLACE INTO keptJobResults (job, result) VALUES (?, ?)',
+      key,
+      KEPT_JOB_RESULTS.indexOf(result),
+    );
 }
 
 function noteFailure(tables: Tables, { key, value, position, timestamp }: ProjectedEvent<'JOB'>): void {

@@ -9,7 +9,7 @@ import type { Restoration } from '../../restoring/restoration.js';
 import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { RunningJob } from '../../restoring/running-state.js';
 import { restoreJobBasedTask } from '../user-tasks/restoring.js';
-import { applyJob, elementIdOf, noteLease, notePriority } from './projection.js';
+import { applyJob, elementIdOf, noteKeptResult, noteLease, notePriority } from './projection.js';
 import { IS_OPEN_JOB, JOB_STATES, JobPhase, type JobTables } from './row.js';
 
 const CANCELED = JOB_STATES.indexOf('CANCELED');
@@ -29,6 +29,7 @@ export const JOB_RESTORING: Restoring<JobTables> = {
     jobTimeouts: HISTORY,
     jobPriorities: HISTORY,
     leasedJobs: HISTORY,
+    keptJobResults: PRESENT,
     listenerResults: HISTORY,
     uncaughtErrors: HISTORY,
     jobs: { kind: 'history', references: { type: 'names' } },
@@ -80,5 +81,6 @@ function restoreJob(restoration: Restoration, job: RunningJob): void {
   if (value.priority !== 0) notePriority(tables, key, value.priority);
   else tables.statements.add('UPDATE jobPriorities SET priority = 0 WHERE job = ?', key);
   if (value.leaseToken !== '') noteLease(tables, key);
+  noteKeptResult(tables, key, job.keptResult);
   restoreJobBasedTask(tables, job);
 }

@@ -33,6 +33,7 @@ export const JOB_RETENTION: TableRules<JobTables> = {
   jobTimeouts: ADDED_TO_JOB,
   jobPriorities: OF_JOB,
   leasedJobs: OF_JOB,
+  keptJobResults: OF_JOB,
   listenerResults: ADDED_TO_JOB,
   uncaughtErrors: { ...ADDED_TO_JOB, trimmed: `${IS_OF_INSTANCE} AND thrownMs < ?2` },
   jobs: { ...PART_OF_INSTANCE, trimmed: IS_TRIMMED },

@@ -9,6 +9,7 @@ export interface JobTables {
   readonly uncaughtErrors: UncaughtErrorRow;
   readonly jobPriorities: JobPriorityRow;
   readonly leasedJobs: LeasedJobRow;
+  readonly keptJobResults: KeptJobResultRow;
   readonly jobs: JobRow;
   readonly jobActivations: JobActivationRow;
 }
@@ -132,6 +133,13 @@ export interface UncaughtErrorRow {
 export interface JobPriorityRow {
   readonly job: number;
   readonly priority: number;
+}
+
+/** A result that waits for the resumption of the job's instance. The row has no meaning once its job has ended. */
+export interface KeptJobResultRow {
+  readonly job: number;
+  /** An index in `KEPT_JOB_RESULTS`. */
+  readonly result: number;
 }
 
 export interface LeasedJobRow {

@@ -3,6 +3,7 @@
  * may read are used.
  */
 import { AUDITED_ENTITIES, AUDITED_OPERATIONS, type AuditedOperation } from '@grevy/protocol';
+import { SKIPPED_ROW_LABEL } from '@grevy/protocol/audited-kinds';
 import { AuditResult, type AuditRow } from '../../entities/audit-logs/row.js';
 import { NoteKind } from '../../entities/instance-notes/row.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -103,7 +104,8 @@ export class AuditEntries {
       case 'CANCEL':
         return { kind: 'CANCELING' };
       case 'MODIFY':
-        if (text !== null) return { kind: 'CHANGED', text };
+        if (text !== null)
+          return { kind: text.startsWith(SKIPPED_ROW_LABEL) ? 'ROW_SKIPPED' : 'CHANGED', text };
         return { kind: 'MODIFIED', targets: this.#targetsOf(instance, position) };
       default:
         return { kind: 'CHANGED', text };

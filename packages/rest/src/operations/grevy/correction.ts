@@ -32,7 +32,8 @@ const JSON_SYNTAX: OptionSyntax = {
   force: '"force": true',
   noRefresh: '"refreshCopies": false',
   set: (path) => `"edits": [{"path": ${JSON.stringify(path)}, "value": VALUE}]`,
-  skipJob: '"ignoreLease": true',
+  skipRow: (loopId) =>
+    `POST /v2/grevy/element-instances/KEY/row-skip {"loopId": ${JSON.stringify(loopId)}, "path": ROW}`,
 };
 
 /** A dry run changes nothing, but evaluates expressions with unmasked variables. So it needs the permission of the change. */

@@ -91,7 +91,9 @@ function checkNothingStaysBehind(product: Product): void {
         other.value.messageName === value.messageName,
     );
   const held = {
-    job: rowsOf(product, (state) => state.jobs).filter(({ state }) => state === 'SUSPENDED'),
+    job: rowsOf(product, (state) => state.jobs).filter(
+      ({ state }) => state === 'SUSPENDED' || state.endsWith('_KEPT'),
+    ),
     // Start timers are excluded, because searches/start-timers.ts checks whether they are paused.
     timer: rowsOf(product, (state) => state.timers.table).filter(
       ({ isSuspended, value }) => isSuspended && value.elementInstanceKey > 0,

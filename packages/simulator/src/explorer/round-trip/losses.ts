@@ -83,12 +83,13 @@ function forgetDeletedChecksums(source: EngineState, twin: EngineState): void {
  */
 function forgetUnexported(source: EngineState, twin: EngineState): void {
   source.taskCompletions.clear();
-  // Exported records do not show which properties of earlier process versions an element has kept in a migration, so these are
-  // not compared.
+  // Exported records do not show which properties of earlier process versions an element has kept in a migration, or which rows
+  // an operator has skipped, so these are not compared.
   take(source.elementInstances, twin.elementInstances, (row) => ({
     ...row,
     formerProcesses: [],
     keptDeclarations: [],
+    skippedItems: [],
   }));
   changeSubscriptions(source, { fingerprint: '' });
   take(source.messages.table, twin.messages.table, (row) => ({

@@ -3,6 +3,7 @@
  * reached the instance from outside. Only events are used, because exporters usually omit commands.
  */
 import {
+  KEPT_JOB_RESULTS,
   type AnyRecord,
   isSecretIncident,
   partitionOfKey,
@@ -44,9 +45,14 @@ const REPLAYED: ReadonlySet<ValueType> = new Set([
 
 /** The events that a replay ignores. They are written in separate batches, and change nothing that a replay can observe. */
 const WITHOUT_EFFECT: ReadonlySet<string> = new Set([
-  ...['TIMED_OUT', 'TIMEOUT_UPDATED', 'PRIORITY_UPDATED', 'YIELDED', 'RECURRED_AFTER_BACKOFF'].map(
-    (intent) => `JOB ${intent}`,
-  ),
+  ...[
+    'TIMED_OUT',
+    'TIMEOUT_UPDATED',
+    'PRIORITY_UPDATED',
+    'YIELDED',
+    'RECURRED_AFTER_BACKOFF',
+    ...KEPT_JOB_RESULTS,
+  ].map((intent) => `JOB ${intent}`),
   ...['CREATED', 'DELETED'].map((intent) => `PROCESS_MESSAGE_SUBSCRIPTION ${intent}`),
   // Exporters do not receive VARIABLE DELETED. A replay does not need it, because an update precedes it and has already set the
   // value that expressions see.

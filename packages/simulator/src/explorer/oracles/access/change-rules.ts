@@ -150,6 +150,11 @@ export const CHANGE_RULES: Rules = {
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
   ),
+  // The loop may run in a calling or a called process, whose permission only the rule of the effect can check.
+  'POST /grevy/element-instances/{elementInstanceKey}/row-skip': all(
+    onKey('elementInstanceKey', IN_INSTANCE, onProcess('MODIFY_PROCESS_INSTANCE')),
+    sufficient(({ rights }) => rights.has('PROCESS_DEFINITION', 'MODIFY_PROCESS_INSTANCE')),
+  ),
   'POST /element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation': onKey(
     'adHocSubProcessInstanceKey',
     IN_INSTANCE,

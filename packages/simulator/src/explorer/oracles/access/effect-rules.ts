@@ -69,10 +69,13 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
   JOB: {
     // A job-based user task may be completed with either permission: a worker's on the process, or a person's on the task.
     COMPLETED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
-    // Completing a job of a suspended instance is rejected and yields the job, so YIELDED needs the same permission as COMPLETED.
+    // Completing a job-based user task of a suspended instance is rejected and yields the job, so YIELDED needs the same permission as COMPLETED.
     YIELDED: (event, context) => updatesItsProcess(event, context) || onTask('COMPLETE')(event, context),
     FAILED: updatesItsProcess,
     ERROR_THROWN: updatesItsProcess,
+    COMPLETION_KEPT: updatesItsProcess,
+    FAILURE_KEPT: updatesItsProcess,
+    ERROR_KEPT: updatesItsProcess,
     RETRIES_UPDATED: updatesItsProcess,
     TIMEOUT_UPDATED: updatesItsProcess,
     PRIORITY_UPDATED: updatesItsProcess,
@@ -116,6 +119,7 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
         .filter((key) => context.entities.get(key) !== undefined)
         .every((key) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context)),
   },
+  MULTI_INSTANCE: { ROW_SKIPPED: ({ key }, context) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context) },
   PROCESS_INSTANCE_MIGRATION: { MIGRATED: migrates, CHECKED: migrates },
   VARIABLE_DOCUMENT: { UPDATING: updatesScope, UPDATED: updatesScope },
   INCIDENT: { RESOLVED: updatesItsProcess },

@@ -54,17 +54,9 @@ export async function previewOf(product: Product, caller: string, request: Reque
 /** Compares a response with its dry run. Only the response's fields are compared, because a dry run may return more. */
 export function checkPreview({ operation }: Request, preview: Response, response: Response): void {
   const compared = Object.keys(itemIn(response.body)).filter((name) => name !== 'instance');
-  // A response without `kept` has the format of version 1.5, which lists the changes in a different order. So they are sorted.
-  const hasReport = compared.includes('kept');
-  const partOf = (body: Response['body'], name: string) =>
-    name === 'changes' && !hasReport
-      ? listIn(itemIn(body)[name])
-          .map((change) => JSON.stringify(change))
-          .sort()
-      : itemIn(body)[name];
   const partsOf = ({ isSuccess, status, body }: Response) => [
     isSuccess || status,
-    ...compared.map((name) => partOf(body, name)),
+    ...compared.map((name) => itemIn(body)[name]),
   ];
   if (!isDeepStrictEqual(partsOf(preview), partsOf(response)))
     throw new Violation(

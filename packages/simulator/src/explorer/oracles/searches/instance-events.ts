@@ -154,6 +154,8 @@ function isSupported(event: Item, history: History): boolean {
         const targets = itemsIn(event['targets']).map(({ id }) => textIn(id));
         return targets.length === activated.size && targets.every((id) => activated.has(id));
       });
+    case 'ROW_SKIPPED':
+      return recordsOf(history, 'MULTI_INSTANCE', instance).some(({ intent }) => intent === 'ROW_SKIPPED');
     case 'MIGRATED':
       return recordsOf(history, 'PROCESS_INSTANCE_MIGRATION', instance).length > 0;
     case 'SUSPENDED':

@@ -33,6 +33,7 @@ export const INSTANCE_INTENTIONS: readonly Intention[] = [
   },
   { operations: /\{incidentKey\}\/correction/, weight: 8, draw: correct },
   { operations: /\{elementInstanceKey\}\/variable-edits/, weight: 8, draw: editVariables },
+  { operations: /\{elementInstanceKey\}\/row-skip/, weight: 4, draw: skipRow },
   { operations: /\/ad-hoc-activities\//, weight: 6, isEssential: true, draw: activateAdHoc },
   {
     operations:
@@ -170,6 +171,20 @@ function drawChanges({ dice, isCrowded }: Situation): Fields {
     return { path: name, value, unset: isRemoved, expected: undefined, scopeKey: undefined };
   });
   return { variables: undefined, edits };
+}
+
+function skipRow(situation: Situation): Fields | undefined {
+  const { dice, product } = situation;
+  const elements = replayedRowsOf(product, (state) => state.elementInstances);
+  const element = dice.anyOf(elements.filter(({ loopCounter }) => loopCounter > 0));
+  return (
+    element && {
+      elementInstanceKey: situation.placeholder('elementInstance', element.key),
+      item: element.value.bpmnElementType === 'MULTI_INSTANCE_BODY' ? dice.integer(1, 3) : undefined,
+      path: undefined,
+      loopId: undefined,
+    }
+  );
 }
 
 function resolve(situation: Situation): Fields | undefined {

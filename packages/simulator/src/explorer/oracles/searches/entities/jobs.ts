@@ -100,6 +100,7 @@ function stateOf(history: History, events: Group<JobEvent>) {
     changedMs = timestamp;
     if (intent === 'INCIDENT_CREATED') phase = 'BLOCKED';
     else if (intent === 'ACTIVATED') phase = 'ACTIVATED';
+    else if (intent.endsWith('_KEPT')) phase = 'WAITING';
     else if (intent === 'TIMED_OUT' || intent === 'FAILED') [state, phase] = [intent, 'WAITING'];
     else if (['RECURRED_AFTER_BACKOFF', 'YIELDED', 'INCIDENT_RESOLVED'].includes(intent)) {
       [state, phase] = ['CREATED', 'WAITING'];
