@@ -348,9 +348,9 @@ describe('a loop over travellers', () => {
     ]);
   });
 
-  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy end-job'] as const;
+  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy skip'] as const;
 
-  async function skipFailedJob(type: string) {
+  async function skipFailedRow(type: string) {
     const [, key] = /"incidentKey": ?"(\d+)"/.exec((await grevy(`incidents process:${type} --json`)).stdout);
     for (const words of grevyArgumentsWith(...SKIP_RECIPE, { KEY: key }))
       expect(await grevy(words.join(' '))).toMatchObject({ exitCode: 0 });
@@ -358,10 +358,9 @@ describe('a loop over travellers', () => {
 
   it('says how to skip the failed row, and that advice works', { tags: 'long' }, async () => {
     const key = await failedAtSecond('cruise');
-    const advice = grevyArgumentsWith(...SKIP_RECIPE).map((words) => `"grevy ${words.join(' ')}"`);
-    expect((await grevy(`retry ${key} --unset travellers[2]`)).stderr).toContain(advice.join(', '));
+    expect((await grevy(`retry ${key} --unset travellers[2]`)).stderr).toContain('"grevy skip KEY');
 
-    await skipFailedJob('cruise');
+    await skipFailedRow('cruise');
 
     expect(await failJobs('cruise')).toMatchObject([{ traveller: { name: 'Cy' } }]);
   });
@@ -369,7 +368,7 @@ describe('a loop over travellers', () => {
   it('is not made to skip a row without force', { tags: 'long' }, async () => {
     const key = await failedAtSecond('tour');
     const removal = `set-variables ${key} --unset travellers[1] --expect travellers[1].name=Ann`;
-    expect((await grevy(removal)).stderr).toMatch(/'travellers' must keep its length.*--force/);
+    expect((await grevy(removal)).stderr).toMatch(/'travellers' must keep its length.*grevy skip/);
     expect((await grevy(`${removal} --force`)).stdout).toMatch(/^The loop 'step' is not adjusted/);
     expect((await grevy(`${removal} --force`)).stderr).toContain('no longer has the expected value');
   });
@@ -404,7 +403,10 @@ it('does not write an expected value', async () => {
 it('names an old copy in a retry without a correction, and in its preview', async () => {
   const key = await failed('old', 'in.to="=city"', { city: 'Ulm' });
   await grevy(`set-variables ${key} --set city=Rome --no-refresh-copies`);
-  for (const line of [`set-variables ${key} --set city=Rome`, `retry ${key} --dry-run`, `retry ${key}`])
+  expect((await grevy(`set-variables ${key} --set city=Rome`)).stderr).toMatch(
+    /may be outdated.*'to' of 'step'/,
+  );
+  for (const line of [`retry ${key} --dry-run`, `retry ${key}`])
     expect((await grevy(line)).stdout).toMatch(/^'step' keeps the old value in its copy 'to'/);
 });
 
@@ -429,8 +431,8 @@ describe('a name that is new', () => {
   it.each(['retry', 'set-variables'])('needs a confirmation of %s on a terminal', async (command) => {
     const id = `misspelt_${command[0]}`;
     const key = await failed(id, 'in.to="=address"', { address });
-    expect((await grevy(`${command} ${key} --set address.contry=DE --dry-run`)).stderr).toBe(NOTE);
     const questions = onTerminal({ answer: 'n' });
+    expect((await grevy(`${command} ${key} --set address.contry=DE --dry-run`)).stderr).toContain(NOTE);
 
     const declined = await grevy(`${command} ${key} --set address.contry:="DE"`);
 
@@ -440,18 +442,38 @@ describe('a name that is new', () => {
     expect((await failJobs(id))[0].to).toEqual({ city: 'Ulm', country: 'DE' });
   });
 
-  it('is added by a script, which is told of it', async () => {
+  it.each([
+    'retry KEY --set address.contry=DE',
+    'retry KEY --set address.contry=DE --yes',
+    'retry KEY --set adress=DE --dry-run',
+    'set-variables KEY --set empty.a=3 --json',
+    'set-variables KEY --set address.id=3',
+  ])('is rejected in a script: %s', async (line) => {
+    const id = `unknown_${line.replaceAll(/\W/g, '')}`;
+    const key = await failed(id, 'in.to="=address" in.id="=order.id"', { address, empty: {} });
+
+    const { exitCode, stderr } = await grevy(line.replace('KEY', key));
+
+    expect([exitCode, stderr]).toEqual([1, expect.stringContaining('or add --create')]);
+    await grevy(`retry ${key}`);
+    expect((await failJobs(id))[0]).toEqual({ address, empty: {}, to: address, id: null });
+  });
+
+  it('is added by a script that says so', async () => {
     const key = await failed('added', '', { address, empty: {}, note: null });
+    const edits = '--set address.zip=1 --set totl=2 --set empty.a=3 --set note=4';
 
-    const { exitCode, stderr } = await grevy(
-      `retry ${key} --set address.zip=1 --set totl=2 --set empty.a=3 --set note=4 --json`,
-    );
-
-    expect([exitCode, stderr]).toEqual([
-      0,
-      "'address.zip' is new, beside city, country.\n" + "'totl' is new, beside address, empty, note.\n",
-    ]);
+    expect(await grevy(`retry ${key} ${edits} --create --json`)).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await failJobs('added')).toMatchObject([{ address: { zip: 1 }, totl: 2, empty: { a: 3 } }]);
+  });
+
+  it('is added by a script if the model reads it, also through a copy', async () => {
+    const key = await failed('named', 'in.to="=address" in.zip="=to.zip"', { address });
+
+    const { exitCode, stderr } = await grevy(`retry ${key} --set address.zip=1`);
+
+    expect([exitCode, stderr]).toEqual([0, "'address.zip' is new, beside city, country.\n"]);
+    expect(await failJobs('named')).toMatchObject([{ zip: 1 }]);
   });
 });
 

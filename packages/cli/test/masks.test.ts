@@ -11,6 +11,10 @@ const MODEL = modelToXml(`process pay
   start: startEvent
   review: userTask native=true
   f1: start -> review`);
+const LOOKUP = modelToXml(`process lookup
+  start: startEvent
+  find: serviceTask type=lookup
+  f1: start -> find`);
 const IBAN = 'DE02120300000000202051';
 const REJECTION = 'cannot be stored';
 
@@ -20,6 +24,7 @@ function serverWith(maskedVariables: readonly string[]) {
     state.api = await startEmbeddedApi({ partitionCount: 1, maskedVariables });
     state.client = new GrevyClient({ address: state.api.gatewayAddress, environment: {} });
     await deployed(state.api, MODEL);
+    await deployed(state.api, LOOKUP);
   });
   afterAll(async () => {
     await state.client.close();
@@ -89,6 +94,24 @@ describe('with masks', () => {
     await expect(client().completeJob({ jobKey: '1', variables })).rejects.toThrow(REJECTION);
   });
 
+  it('a job result that waits for a resumption shows no masked value', { tags: 'long' }, async () => {
+    const { processInstanceKey: key } = await post('/process-instances', { processDefinitionId: 'lookup' });
+    const { jobs } = await post('/jobs/activation', {
+      type: 'lookup',
+      timeout: 60_000,
+      maxJobsToActivate: 1,
+    });
+    await grevy('suspend', key);
+    await post(`/jobs/${jobs[0].jobKey}/completion`, { variables: { iban: IBAN } });
+
+    const waiting = await grevy('instance', key, '--json');
+    expect(waiting.stdout).toContain('COMPLETION_KEPT');
+    expect(JSON.stringify([waiting, await post('/jobs/search', {})])).not.toContain(IBAN);
+    expect(await shown(key)).toEqual({});
+    await grevy('resume', key);
+    await expect.poll(() => shown(key)).toEqual({ iban: '(hidden)' });
+  });
+
   it("a program's own texts are stored", { tags: 'long' }, async () => {
     const own = { visibility: '(hidden)', note: 'A pipe (hidden) has burst', '(hidden)': 1 };
     expect(await shown(await start(own))).toEqual(own);
@@ -124,6 +147,7 @@ describe('with masks', () => {
         key,
         '--set',
         'payees[2].city=Rom',
+        '--create',
         '--expect',
         `payees[2]:={"name":"${name}","iban":"(hidden)"}`,
       );

@@ -14,6 +14,7 @@ export type { Place } from './scope.js';
 export { isUnknown, type Fields, type ObjectShape, type Shape } from './shape.js';
 export { callersByProcessId, caughtErrorCodes } from './caught-errors.js';
 export { modelTypesOf, type ByName, type Exchanged, type ModelTypes } from './model-types.js';
+export { isNamedByContract, isNamedByModels } from './named-fields.js';
 export { isNullable } from './nulls.js';
 export { findMistakes, findOverlappingConditions } from './mistakes/find-mistakes.js';
 export { similarNames } from './mistakes/similar-names.js';

@@ -4,7 +4,7 @@
  */
 import { groupedByVariable, type MigrationVariables, type ProcessInstance } from '@grevy/api';
 import type { Contract } from '@grevy/bpmn/data-flow';
-import { readContract, readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
+import { readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
 import { MigrationTarget, type TargetPlan } from '@grevy/gateway/model-check/release/migration-target';
 import {
   loadOpenFiles,
@@ -13,8 +13,7 @@ import {
   type RunningServer,
 } from '@grevy/gateway/model-check/release/running-server';
 import { messageOf } from '@grevy/protocol/message-of';
-import { join } from 'node:path';
-import { orDefaultFolder } from '../check/default-folder.js';
+import { readProjectContract } from '../check/project-contract.js';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
 import { CommandFailure } from '../terminal/failure.js';
 
@@ -32,9 +31,7 @@ export async function withContractVariables(
   plan: Plan,
   server: RunningServer,
 ): Promise<MigrationVariables> {
-  const { contract, problems } = await (file === undefined
-    ? readContract((await orDefaultFolder([])).map((folder) => join(folder, '*.bpmn')))
-    : readContractFile(file));
+  const { contract, problems } = await (file === undefined ? readProjectContract() : readContractFile(file));
   if (file !== undefined && contract === undefined)
     throw new CommandFailure(`${file}: ${problems[0]?.message ?? 'The file declares no variables.'}`);
   if (contract === undefined && problems.length === 0) return found;

@@ -24,7 +24,6 @@ export interface CorrectionOptions extends BatchOptions, EditOptions {
   readonly variableScope?: string;
   readonly refresh?: readonly string[];
   readonly refreshCopies?: boolean;
-  readonly force?: boolean;
 }
 
 interface Group {
@@ -95,9 +94,21 @@ export class Correction {
       );
     const keys = incidents.flatMap((each) => [each.processInstanceKey, rootOf(each)]);
     this.#edits = await this.editArguments.typed((path) => storedTypesAt(path, keys, this.rest));
-    // Only a job can run with a misspelt name unnoticed. Any other step fails again at once, which the command reports.
-    if (incidents.some(({ errorType }) => isOutOfRetries(errorType)))
-      await confirmNewNames(this.editArguments.setPaths, keys, this.rest, this.options);
+    // Only a job can run with a misspelt variable unnoticed. Any other step fails again at once, which the command reports.
+    const hasJob = incidents.some(({ errorType }) => isOutOfRetries(errorType));
+    const paths = this.editArguments.setPaths.filter(({ length }) => hasJob || length > 1);
+    const processDefinitionKeys = incidents.map(({ processDefinitionKey }) => processDefinitionKey);
+    const dryRun = () =>
+      this.#send(
+        incidents.slice(0, 1).map(({ incidentKey }) => incidentKey),
+        true,
+      );
+    await confirmNewNames(
+      paths,
+      { processInstanceKeys: keys, processDefinitionKeys, dryRun },
+      this.rest,
+      this.options,
+    );
   }
 
   /**
@@ -132,9 +143,12 @@ export class Correction {
     };
   }
 
-  async #send([first = '', ...others]: readonly string[]): Promise<void> {
+  async #send(
+    [first = '', ...others]: readonly string[],
+    isOnlyTried = this.options.dryRun === true,
+  ): Promise<void> {
     const corrects = asksForCorrection(this.options);
-    const isDryRun = this.options.dryRun === true || !corrects;
+    const isDryRun = isOnlyTried || !corrects;
     const path = `/grevy/incidents/${first}/correction${isDryRun ? '/dry-run' : ''}`;
     const members = this.#members();
     if (others.length > 0) members.push(`"otherIncidentKeys":${JSON.stringify(others)}`);

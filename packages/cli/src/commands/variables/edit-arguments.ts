@@ -18,6 +18,9 @@ export interface EditOptions {
   readonly set?: readonly string[];
   readonly unset?: readonly string[];
   readonly expect?: readonly string[];
+  /** Whether `set` may create names that no model and no contract has. */
+  readonly create?: boolean;
+  readonly force?: boolean;
 }
 
 export interface Edit {

@@ -31,7 +31,6 @@ export interface SetVariablesOptions extends BatchOptions, EditOptions {
   /** Whether to set only missing variables and fields. An existing one keeps its value, even if that is null. */
   readonly ifMissing?: boolean;
   readonly refreshCopies?: boolean;
-  readonly force?: boolean;
 }
 
 type Selection<Row> = Pick<Change<Row>, 'path' | 'filter' | 'keyField' | 'columns' | 'noun'>;
@@ -59,7 +58,12 @@ export async function setVariables(
   // twice, edit the called instances first; the parent then finds their variables up to date. Descending key order achieves this,
   // because a called instance has a higher key than its parent.
   const isOrdered = options.refreshCopies !== false;
-  const run = <Row extends Pick<ProcessInstance, 'processInstanceKey' | 'rootProcessInstanceKey'>>(
+  const run = <
+    Row extends Pick<
+      ProcessInstance,
+      'processInstanceKey' | 'rootProcessInstanceKey' | 'processDefinitionKey'
+    >,
+  >(
     selection: Selection<Row>,
   ) => {
     const send = (row: Row) => update.sendTo(String(row[selection.keyField]));
@@ -70,7 +74,14 @@ export async function setVariables(
       update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
       // New variables are the everyday use of this command, so only new fields need a confirmation.
       const fields = edits.setPaths.filter(({ length }) => length > 1 && options.ifMissing !== true);
-      await confirmNewNames(fields, keys, rest, options);
+      const processDefinitionKeys = found.map(({ processDefinitionKey }) => processDefinitionKey);
+      const dryRun = () => update.sendTo(String(found[0]?.[selection.keyField]), true);
+      await confirmNewNames(
+        fields,
+        { processInstanceKeys: keys, processDefinitionKeys, dryRun },
+        rest,
+        options,
+      );
       if (key !== undefined || options.ifMissing !== true || edits.paths.length > 0) return found;
       // Leave out the instances that already have all the variables, so that the confirmation prompt shows the right count. The
       // engine still checks for itself whether a variable is missing.
@@ -126,12 +137,15 @@ class VariableUpdate {
     private readonly options: SetVariablesOptions,
   ) {}
 
-  async sendTo(scopeKey: string): Promise<typeof UNCHANGED | undefined> {
+  async sendTo(
+    scopeKey: string,
+    isDryRun = this.options.dryRun === true,
+  ): Promise<typeof UNCHANGED | undefined> {
     const { rest, edits } = this;
-    const { local, ifMissing, refreshCopies = true, force, dryRun } = this.options;
+    const { local, ifMissing, refreshCopies = true, force } = this.options;
     const members = [`"variables":${this.variables}`, ...(edits.length > 0 ? [editsMember(edits)] : [])];
     const body = `{${members.join(',')},${JSON.stringify({ local, ifMissing, refreshCopies, force }).slice(1)}`;
-    const path = `/grevy/element-instances/${scopeKey}/variable-edits${dryRun === true ? '/dry-run' : ''}`;
+    const path = `/grevy/element-instances/${scopeKey}/variable-edits${isDryRun ? '/dry-run' : ''}`;
     const result = await rest.sendText<VariableEditsResult>('POST', path, body).catch((error: unknown) => {
       throw error instanceof RestFailure ? withFlags(error) : error;
     });

@@ -56,24 +56,27 @@ export async function instancesWith(
 
 /**
  * Returns the names beside a path that none of the instances has: the other fields of its object, or the other variables. The
- * result is empty if the path exists, and if the user cannot see what is beside it.
+ * result is undefined if the path exists, and if the user cannot see the object or the instance that would get it.
  */
 export async function namesBesideNew(
   [name, ...steps]: VariablePath,
   processInstanceKeys: readonly string[],
   rest: RestClient,
-): Promise<readonly string[]> {
+): Promise<readonly string[] | undefined> {
   const names = new Set<string>();
+  let isSeen = false;
   const last = steps.at(-1);
   for await (const variable of variablesNamed(name, processInstanceKeys, last !== undefined, rest)) {
     const parent = steps.slice(0, -1).reduce(childOf, tryParseJson(variable.value));
-    if (last === undefined || childOf(parent, last) !== undefined) return [];
-    if (typeOf(parent) === 'object') for (const each of Object.keys(parent as object)) names.add(each);
+    if (last === undefined || childOf(parent, last) !== undefined) return undefined;
+    if (typeOf(parent) !== 'object') continue;
+    isSeen = true;
+    for (const each of Object.keys(parent as object)) names.add(each);
   }
   if (last === undefined)
     for await (const variable of variablesNamed(undefined, processInstanceKeys.slice(0, 1), false, rest))
       names.add(variable.name);
-  return [...names].sort();
+  return isSeen || names.size > 0 ? [...names].sort() : undefined;
 }
 
 async function* variablesNamed(
