@@ -17,6 +17,7 @@ import { secretsOracle } from './secrets.js';
 import { sizesOracle } from './sizes.js';
 import { startTimersOracle } from './start-timers.js';
 import { stuckInstancesOracle } from './stuck-instances.js';
+import { eachStepOnceOracle } from './suspended-loops/each-step-once.js';
 import { suspensionOracle } from './suspension.js';
 import { partitionsOracle } from './twins/partitions.js';
 import { repetitionsOracle } from './twins/repetitions.js';
@@ -49,6 +50,7 @@ export const ORACLES: readonly CreateOracle[] = [
   partitionsOracle,
   repetitionsOracle,
   rightFromTheStartOracle,
+  eachStepOnceOracle,
 ];
 
 /**
