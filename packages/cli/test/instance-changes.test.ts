@@ -207,7 +207,7 @@ describe('grevy migrate', () => {
     'sends %s, also for instances of the target if that changes them',
     async (flags, plan, processDefinitionKey) => {
       const result = await migrate(`process:order --yes ${flags}`);
-      expect(bodiesOf(result, MIGRATION)).toEqual([{ ...PLAN, recreateJobElementIds: [], ...plan }]);
+      expect(bodiesOf(result, MIGRATION)).toEqual([{ ...PLAN, ...plan }]);
       expect(bodiesOf(result, SEARCH).at(-1).filter).toEqual({ ...RUNNING, processDefinitionKey });
     },
   );

@@ -75,8 +75,11 @@ function between(source: string, target: string, partitionCount = 1) {
   const key = scene.create('p', { id: 'k', sameId: 'k', otherId: 'x', name: 'payed', level: 0 });
   deploy(target);
   const migrate = (fields: object = {}, intent?: string) => {
-    const { record, reason } = scene.migrate(key, 'p', { reportsChangedEvents: true, ...fields }, intent);
-    return reason ?? record.value.changedEvents;
+    const { record, reason } = scene.migrate(key, 'p', { reportsKeptProperties: true, ...fields }, intent);
+    return (
+      reason ??
+      record.value.keptProperties.map(({ elementId, property, kept, target }) => ({ elementId, property, kept, target }))
+    );
   };
   return { scene, key, migrate, deploy };
 }
@@ -170,7 +173,7 @@ it('rejects to resubscribe an element that is no catch event, and reports only o
   const { migrate } = between(waiting('signal=halt'), waiting('signal=stop'));
 
   expect(migrate({ resubscribedIds: ['caught'] })).toMatch(/'caught' cannot be resubscribed/);
-  expect(migrate({ reportsChangedEvents: false })).toEqual([]);
+  expect(migrate({ reportsKeptProperties: false })).toEqual([]);
 });
 
 describe.each(Object.entries(PLACES))('the dry run for %s', (_, place) => {

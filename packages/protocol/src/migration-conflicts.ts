@@ -31,12 +31,6 @@ export function idOfTokenConflict({ kind, elementId, otherElementId }: Conflict)
   return conflictIdOf(kind, elementId, otherElementId);
 }
 
-export function isHarmfulId(id: string): boolean {
-  return Object.entries(IS_HARMFUL).some(
-    ([kind, isHarmful]) => isHarmful && id.startsWith(`${conflictIdOf(kind)}:`),
-  );
-}
-
 /** Returns the IDs of the conflicts that reject a migration, which are the harmful ones that have not been accepted. */
 export function rejectingIdsOf(
   conflicts: readonly Conflict[],

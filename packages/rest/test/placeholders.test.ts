@@ -49,11 +49,7 @@ const EMPTY_LITERALS = {
   'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
   'process-instances/changed-fields.ts': { isTruncated: 'Only whole values are taken apart.' },
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
-  'process-instances/migration-dry-run.ts': {
-    fingerprints: EMPTY_CASE,
-    'instancesWithUncheckedTokens partlyComparedInstances':
-      'The manual of 1.7 names these counts, but every broker now checks and compares all instances.',
-  },
+  'process-instances/migration-dry-run.ts': { fingerprints: EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'process-instances/restart.ts': {
     'differences elementId elementIds isRepeated refusals restartedAs': EMPTY_CASE,

@@ -169,9 +169,6 @@ export const migrationDryRun = object({
   /** The number of migratable instances for which the checks behind `missingVariables` and `keptModels` were skipped. */
   instancesWithUncheckedVariables: integer,
   uncheckedVariableReasons: listOf(text),
-  /** Both counts are always 0. The command line of 1.7 takes their absence to mean that no instance was checked. */
-  partlyComparedInstances: integer,
-  instancesWithUncheckedTokens: integer,
   conflicts: listOf(conflict),
   /**
    * For each migratable instance, a fingerprint of its state. If a migration request includes the

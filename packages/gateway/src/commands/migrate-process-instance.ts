@@ -1,15 +1,6 @@
 /** Migrates a running process instance to another process definition, or checks a migration in a dry run. */
-import {
-  type InputOf,
-  keyToText,
-  type MigrationReport,
-  NO_KEY,
-  perResource,
-  VALUE_TYPES,
-} from '@grevy/protocol';
-import { conflictRejectionOf } from '@grevy/protocol/migration-conflicts';
+import { type MigrationReport, NO_KEY, perResource, VALUE_TYPES } from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
-import { RejectionError, UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { PlaceholderKeys } from '../routing/placeholder-keys.js';
 
@@ -45,15 +36,6 @@ export interface MigrateProcessInstance extends Referenced {
  */
 type MigrationCommand = UnaryCommand<MigrateProcessInstance, MigrationReport>;
 
-type Options = Partial<InputOf<'PROCESS_INSTANCE_MIGRATION'>>;
-
-/** The flags that request the reports which every broker of 1.7 knows. */
-const REPORTS: Options = {
-  reportsImmediateEvents: true,
-  reportsTokenConflicts: true,
-  reportsKeptProperties: true,
-};
-
 export const migrateProcessInstance: MigrationCommand = migrationCommand('MIGRATE');
 
 /** A dry run: it fails as the migration would, and changes nothing (ADR 135). */
@@ -66,15 +48,15 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
       const keys = new PlaceholderKeys();
       const targetProcessDefinitionKey = keys.keyOf(request.targetProcessDefinitionKey);
       const { mappingInstructions, mapsEqualIds = false, resubscribedIds = [], operationReference } = request;
-      const send = (sent: typeof intent, options: Options) =>
-        commands.sendByKey(
+      try {
+        const { value } = await commands.sendByKey(
           {
             valueType: 'PROCESS_INSTANCE_MIGRATION',
-            intent: sent,
+            intent,
             operationReference,
             valueFor: (processInstanceKey) =>
               VALUE_TYPES.PROCESS_INSTANCE_MIGRATION.value.create({
-                processInstanceKey: sent === 'CHECK' ? NO_KEY : processInstanceKey,
+                processInstanceKey: intent === 'CHECK' ? NO_KEY : processInstanceKey,
                 targetProcessDefinitionKey,
                 mappingInstructions,
                 mapsEqualIds,
@@ -83,7 +65,12 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
                 replacedFormIds: request.replacedFormIds ?? [],
                 updatedTaskIds: request.updatedTaskIds ?? [],
                 fingerprint: request.fingerprint ?? '',
-                ...options,
+                reportsImmediateEvents: mapsEqualIds,
+                reportsTokenConflicts: mapsEqualIds,
+                reportsKeptProperties: mapsEqualIds,
+                reportsCompensations: mapsEqualIds,
+                rejectsConflicts: mapsEqualIds && intent === 'MIGRATE',
+                acceptedConflictIds: request.acceptedConflictIds ?? [],
               }),
             unknownKey: (key) =>
               `Expected to migrate process instance but no process instance found with key '${key}'`,
@@ -91,28 +78,7 @@ function migrationCommand(intent: 'MIGRATE' | 'CHECK'): MigrationCommand {
           request.processInstanceKey,
           caller,
         );
-      const { acceptedConflictIds = [] } = request;
-      // Below feature level 13, a command cannot ask for the rejection. The fingerprint then makes the engine migrate the instance
-      // only if it still has the conflicts of the dry run.
-      const sendDuringUpgrade = async (error: unknown) => {
-        if (!(error instanceof UpgradeNotFinishedError)) throw error;
-        const checked = await send('CHECK', REPORTS);
-        if (intent === 'CHECK') return checked;
-        const { tokenConflicts, fingerprint } = checked.value;
-        const reason = conflictRejectionOf(keyToText(checked.key), tokenConflicts, acceptedConflictIds);
-        if (reason !== undefined) throw new RejectionError(intent, 'INVALID_STATE', reason);
-        return send(intent, { ...REPORTS, fingerprint });
-      };
-      const checks = {
-        reportsCompensations: true,
-        rejectsConflicts: intent === 'MIGRATE',
-        acceptedConflictIds,
-      };
-      try {
-        const response = mapsEqualIds
-          ? send(intent, { ...REPORTS, ...checks }).catch(sendDuringUpgrade)
-          : send(intent, {});
-        return (await response).value;
+        return value;
       } catch (error) {
         throw keys.named(error);
       }

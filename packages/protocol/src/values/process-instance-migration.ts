@@ -209,9 +209,8 @@ export const processInstanceMigration = object((field) => ({
   mapsEqualIds: field.boolean(false, SINCE_8_9),
   /** Grevy's own option: the mapped catch events that are subscribed again, as the new definition declares them. */
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /** Whether the sender asks for `changedEvents`. A gateway of 1.7 chooses the status of its response by that list. */
+  /** This flag and `changedEvents` have no effect any more, and remain so that stored records can be read. */
   reportsChangedEvents: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
-  /** The catch events that keep their old trigger. It is set in MIGRATED and CHECKED. */
   changedEvents: field.listOf(changedEvent, STORED_ONLY_SINCE_HARDENING),
   /** Grevy's own option: the elements of the new definition whose jobs are created again if their declaration has changed. */
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
@@ -259,7 +258,7 @@ export const processInstanceMigration = object((field) => ({
   reportsImmediateEvents: field.boolean(false, STORED_ONLY_SINCE_1_7),
   /** The catch events that trigger right after the migration. It is set in MIGRATED and CHECKED. */
   immediateEvents: field.listOf(immediateEvent, STORED_ONLY_SINCE_1_7),
-  /** Whether `tokenConflicts` also has the conflicts of compensations, whose kinds need feature level 13. */
+  /** Whether `tokenConflicts` also has the conflicts of compensations. */
   reportsCompensations: field.boolean(false, STORED_ONLY_SINCE_2_0),
   /** Grevy's own option: a harmful conflict rejects the migration, unless `acceptedConflictIds` names it (spec 30 §8.11). */
   rejectsConflicts: field.boolean(false, STORED_ONLY_SINCE_2_0),

@@ -15,12 +15,9 @@ export interface InstanceTokens {
   readonly variables: readonly string[];
   /** The instance's tokens. Tokens in the same state, such as those of a multi-instance activity, are listed only once. */
   readonly tokens: readonly InstanceToken[];
-  /**
-   * The forms of open tasks and the versions of running called instances. A broker of version 1.3 sends neither this field nor
-   * `isCalled`.
-   */
-  readonly openLinks?: readonly OpenLink[];
-  readonly isCalled?: boolean;
+  /** The forms of open tasks and the versions of running called instances. */
+  readonly openLinks: readonly OpenLink[];
+  readonly isCalled: boolean;
 }
 
 interface InstanceToken {
@@ -80,7 +77,7 @@ export const INSTANCE_TOKENS: QueryDefinition<AboutInstances, readonly InstanceT
   mask: hasNoValues,
 };
 
-export function tokensOf(database: Database, processInstanceKey: string): InstanceTokens {
+export function tokensOf(database: Database, processInstanceKey: string): Omit<InstanceTokens, 'openLinks' | 'isCalled'> {
   const instance = keyOf(processInstanceKey);
   const scopes = database.prepare<{ scope: number | null; names: string }>(NAMES).all(instance);
   const namesIn = new Map(scopes.map(({ scope, names }) => [scope, JSON.parse(names) as readonly string[]]));

@@ -52,8 +52,6 @@ export async function dryRunMigration(request: Request, call: Call): Promise<Mig
     migratable: outcomes.length - rejections.length,
     rejections: groupedByReason(rejections),
     ...findings,
-    partlyComparedInstances: 0,
-    instancesWithUncheckedTokens: 0,
     conflicts: conflictsOf(findings),
     fingerprints: outcomes.flatMap(({ fingerprints }) => fingerprints),
     isIncomplete: selected.length > keys.length,

@@ -66,10 +66,7 @@ async function checkEach(
   const target = await server.modelsOf(plan.targetProcessDefinitionKey);
   const openFiles: OpenFiles = new Map();
   return inPages(keys, async (processInstanceKeys) => {
-    const found = await readModel.ask('instance-tokens', { processInstanceKeys }, call.access);
-    const instances = found.flatMap(({ openLinks, ...instance }) =>
-      openLinks ? { ...instance, openLinks } : [],
-    );
+    const instances = await readModel.ask('instance-tokens', { processInstanceKeys }, call.access);
     await loadOpenFiles(
       openFiles,
       instances.flatMap(({ openLinks }) => openLinks),

@@ -11,11 +11,10 @@ import {
 import { commandToModify } from '@grevy/api/migration-words';
 import { both, type Filter, RUNNING_INSTANCES } from '@grevy/api/search';
 import { shellWord } from '@grevy/api/shell-word';
-import { isHarmfulId } from '@grevy/protocol/migration-conflicts';
 import type { RestClient } from '../../rest/rest-client.js';
 import { asksOnTerminal, confirmOnTerminal } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
-import { CommandFailure, OldServerFailure, UsageFailure } from '../../terminal/failure.js';
+import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatText } from '../../terminal/format-text.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
@@ -73,13 +72,11 @@ export async function migrate(
   const target = await targetOf(source, options.to, rest);
   const remedies = remediesOf(options);
   const acceptedIds = idsOf(options.accept ?? []);
-  // The server checks only the harmful conflicts. A server of 1.7 does not know the field, so it is sent only if it is needed.
-  const acceptedConflictIds = acceptedIds.filter(isHarmfulId);
   const plan: Plan = {
     targetProcessDefinitionKey: target.processDefinitionKey,
     mappingInstructions,
     ...remedies,
-    ...(acceptedConflictIds.length > 0 && { acceptedConflictIds }),
+    acceptedConflictIds: acceptedIds,
   };
   const outdated = both(running, { processDefinitionKey: { $neq: target.processDefinitionKey } });
   const destination = `to version ${target.version} of ${target.processDefinitionId}`;
@@ -144,9 +141,6 @@ export async function migrate(
           if (options.strict === true || !(error instanceof CommandFailure)) throw error;
         });
         if (found === undefined || accepted.openIn(found).length === 0) return;
-        // A server of 1.7 reports harmful conflicts, but would migrate the instances all the same.
-        if (accepted.rejectingIn(found).length > 0 && found.migratable === found.checked)
-          throw new OldServerFailure();
         // Warn about missing variables before migrating. A worker can activate a recreated job at once, so the final report would
         // be too late.
         const readsInputs = options.recreateJob !== undefined || options.updateTask !== undefined;

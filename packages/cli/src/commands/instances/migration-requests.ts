@@ -23,7 +23,7 @@ export interface Plan {
   readonly recreateJobElementIds?: readonly string[];
   readonly replaceFormElementIds?: readonly string[];
   readonly updateTaskElementIds?: readonly string[];
-  readonly acceptedConflictIds?: readonly string[];
+  readonly acceptedConflictIds: readonly string[];
 }
 
 export interface DryRunOptions {
@@ -117,14 +117,10 @@ async function dryRun(
   };
 }
 
-/** Migrates one instance. A gateway of 1.7 reports all findings only if the request has the field `recreateJobElementIds`. */
 export function migrateInstance(
   key: string,
   plan: Plan & { readonly fingerprint?: string },
   rest: RestClient,
 ): Promise<MigrationResult | undefined> {
-  return rest.send('POST', `/grevy/process-instances/${key}/migration`, {
-    recreateJobElementIds: [],
-    ...plan,
-  });
+  return rest.send('POST', `/grevy/process-instances/${key}/migration`, plan);
 }

@@ -4,7 +4,6 @@ import { isConditionMet } from '../../behaviours/events/conditions.js';
 import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
 import { KEPT_PROPERTY_REPORT } from '../../limits.js';
 import { OMITTED } from './declared-properties.js';
-import { isOfSubscription } from './differences.js';
 import type { ElementPlan } from './element-plan.js';
 import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
@@ -23,16 +22,12 @@ export function withReport(
   { migration, elements }: MigrationPlan,
 ): ProcessInstanceMigrationValue {
   const all = elements.flatMap(({ kept }) => kept);
-  const events = all.flatMap(({ elementId, property, kept, target }) =>
-    isOfSubscription(property) ? { elementId, property, kept, target } : [],
-  );
   const properties = value.reportsKeptProperties ? distinct(all.map(reported)) : [];
   const conflicts =
     value.reportsTokenConflicts || value.rejectsConflicts ? tokenConflictsOf(migration, elements) : undefined;
   const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration)] : [];
   return {
     ...value,
-    changedEvents: value.reportsChangedEvents ? distinct(events) : [],
     keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),
     tokenConflicts: conflicts === undefined ? [] : distinct([...conflicts, ...leftOut]),
     fingerprint: conflicts === undefined ? '' : fingerprintOf(elements, conflicts),
