@@ -77,7 +77,10 @@ export const INSTANCE_TOKENS: QueryDefinition<AboutInstances, readonly InstanceT
   mask: hasNoValues,
 };
 
-export function tokensOf(database: Database, processInstanceKey: string): Omit<InstanceTokens, 'openLinks' | 'isCalled'> {
+export function tokensOf(
+  database: Database,
+  processInstanceKey: string,
+): Omit<InstanceTokens, 'openLinks' | 'isCalled'> {
   const instance = keyOf(processInstanceKey);
   const scopes = database.prepare<{ scope: number | null; names: string }>(NAMES).all(instance);
   const namesIn = new Map(scopes.map(({ scope, names }) => [scope, JSON.parse(names) as readonly string[]]));

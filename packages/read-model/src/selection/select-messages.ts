@@ -41,15 +41,21 @@ export async function selectMessages(
   const received = addresses.flatMap(({ message: key, tenantId, correlationKey }): CaseMessage[] =>
     key !== null && key > 0 ? [{ key, tenantId, correlationKey, expiryMs: Infinity, receivers: '[]' }] : [],
   );
-  const all = [...new Map([...received, ...rows].map((row) => [row.key, row])).values()];
+  const candidates = [...new Map([...received, ...rows].map((row) => [row.key, row])).values()];
   const erased = new Set(instances);
   const others = await existingInstances(
     readModel,
-    all.flatMap(receiversOf).filter((key) => !erased.has(key)),
+    candidates.flatMap(receiversOf).filter((key) => !erased.has(key)),
   );
-  const own = all.filter((message) => !receiversOf(message).some((key) => others.has(key)));
+  const isShared = (message: CaseMessage) => receiversOf(message).some((key) => others.has(key));
+  // The partition of a message does not learn that a receiver on another broker has been erased, so its row may still name one.
+  // A message whose receivers are all gone counts as one that nobody has received.
+  const receivedKeys = new Set(received.map(({ key }) => key));
+  const isReceived = (message: CaseMessage) =>
+    receivedKeys.has(message.key) || receiversOf(message).some((key) => erased.has(key));
+  const own = candidates.filter((message) => !isShared(message));
   const buffered = own.filter(({ key, expiryMs }) => key > 0 && expiryMs > nowMs);
-  const waiting = new Set(buffered.filter(({ receivers }) => receivers === null && !includesWaiting));
+  const waiting = new Set(buffered.filter((message) => !isReceived(message) && !includesWaiting));
   for (const tenantId of new Set(buffered.map((message) => message.tenantId))) {
     const ofTenant = buffered.filter((message) => message.tenantId === tenantId && !waiting.has(message));
     // The erasure skips process instances that are still running. If it has skipped one, all buffered messages of that tenant are
@@ -68,7 +74,7 @@ export async function selectMessages(
         messageType: key < 0 ? 'REJECTED_MESSAGE' : 'MESSAGE',
       }),
     ),
-    sharedMessages: all.length - own.length,
+    sharedMessages: candidates.filter((message) => isReceived(message) && isShared(message)).length,
     waitingMessages: waiting.size,
   };
 }

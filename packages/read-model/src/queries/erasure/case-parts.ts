@@ -68,9 +68,9 @@ export const CASE_ADDRESSES = internalQuery((database, { keys }: KeysQuery) =>
 );
 
 /**
- * Finds the messages of a case (a root instance with its called instances). These are the messages that its instances have
- * received, and unreceived messages with the same name and correlation key. An empty correlation key does not identify a case. An
- * unreceived message with an empty key therefore counts only if its message ID equals that of a received message.
+ * Finds the messages that may belong to a case (a root instance with its called instances). These are the messages that its
+ * instances have received, and the others with the same name and correlation key. An empty correlation key does not identify a
+ * case. Another message with an empty key therefore counts only if its message ID equals that of a received message.
  */
 export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQuery) => {
   const distinct = new Set(
@@ -80,7 +80,7 @@ export const CASE_MESSAGES = internalQuery((database, { addresses }: AddressesQu
     .prepare<CaseMessage>(
       `SELECT key, tenantId, correlationKey, expiryMs, receivers FROM messages WHERE key IN ${LISTED}
        UNION SELECT m.key, tenantId, correlationKey, expiryMs, receivers FROM json_each(?2) a CROSS JOIN messages m INDEXED BY messagesByLooseKey
-       WHERE ${looseKey('correlationKey')} = ${looseKey('a.value ->> 2')} AND ${isReadFrom('m')} AND receivers IS NULL
+       WHERE ${looseKey('correlationKey')} = ${looseKey('a.value ->> 2')} AND ${isReadFrom('m')}
          AND +tenantId = a.value ->> 0 AND +messageName = a.value ->> 1 AND +correlationKey = a.value ->> 2
          AND (correlationKey <> '' OR messageId IN (SELECT messageId FROM messages WHERE key IN ${LISTED} AND messageId <> ''))`,
     )

@@ -1,8 +1,8 @@
 /** Checks which instances, messages and documents an erasure deletes (docs/guides/erasure.md, "What belongs to a case"). */
-import { type AnyRecord, type Key, keyToText, makeKey } from '@grevy/protocol';
+import { type AnyRecord, type Key, keyToText, makeKey, partitionOfKey } from '@grevy/protocol';
 import { DOCUMENT_REFERENCE } from '../../models/names.js';
 import type { Exchange } from '../../oracle.js';
-import { ADMINISTRATOR, type Json, type Product } from '../../product.js';
+import { ADMINISTRATOR, type Installation, type Json, type Product } from '../../product.js';
 import { CLUSTER_VARIABLES } from './entities/cluster-variables.js';
 import { CORRELATED_MESSAGE_SUBSCRIPTIONS, MESSAGE_SUBSCRIPTIONS } from './entities/message-subscriptions.js';
 import { PROCESS_INSTANCES, RUNNING } from './entities/process-instances.js';
@@ -169,27 +169,32 @@ function mayBeNeeded(
 
 /**
  * Returns the existing process instances that have received a message, and whether the message has left the history. A message
- * leaves the history when its last receiver is deleted. The exception is an erasure while the message is still buffered.
+ * leaves the history when its last receiver is deleted. The exceptions are an erasure while the message is still buffered, and a
+ * receiver whose history is in another database.
  */
 function receiptsOf(
   history: History,
   messageKey: Key,
   deadline: number,
+  { brokers }: Installation,
 ): { readonly receivers: readonly string[]; readonly hasLeftHistory: boolean } {
   const receivers = new Set<Key>();
   let hasLeftHistory = false;
+  let hasRemoteReceiver = false;
   for (const { valueType, intent, value, timestamp } of history.events) {
     if (valueType === 'PROCESS_MESSAGE_SUBSCRIPTION' || valueType === 'MESSAGE_START_EVENT_SUBSCRIPTION') {
       if (intent === 'CORRELATED' && value.messageKey === messageKey) receivers.add(value.processInstanceKey);
     } else if (valueType === 'HISTORY_DELETION' && value.resourceType === 'PROCESS_INSTANCE') {
-      if (receivers.delete(value.resourceKey) && receivers.size === 0)
+      if (!receivers.delete(value.resourceKey)) continue;
+      hasRemoteReceiver ||= brokers > 1 && partitionOfKey(value.resourceKey) !== partitionOfKey(messageKey);
+      if (receivers.size === 0 && !hasRemoteReceiver)
         hasLeftHistory ||= !value.isErasure || deadline <= timestamp;
     }
   }
   return { receivers: [...receivers].map(keyToText), hasLeftHistory };
 }
 
-function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
+function messagesOf(history: History, { nowMs, installation }: Product): readonly Message[] {
   const deleted = deletedIds(history);
   return history.records.flatMap((record) => {
     if (record.valueType !== 'MESSAGE' && record.valueType !== 'MESSAGE_CORRELATION') return [];
@@ -204,7 +209,7 @@ function messagesOf(history: History, { nowMs }: Product): readonly Message[] {
     const { messageId = '', deadline = 0 } = record.valueType === 'MESSAGE' ? record.value : {};
     const { receivers, hasLeftHistory } = isRejected
       ? { receivers: [], hasLeftHistory: false }
-      : receiptsOf(history, record.key, deadline);
+      : receiptsOf(history, record.key, deadline, installation);
     const wasReceived = hasLeftHistory || receivers.length > 0;
     return {
       id,
