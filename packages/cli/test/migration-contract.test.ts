@@ -14,6 +14,7 @@ const TARGET = modelToXml(`process p
   f1: s -> score
   f2: score -> wait
   f3: wait -> read`);
+const SOURCE = TARGET.replace('type="score"', 'type="wait"');
 const RISK = { type: 'object', properties: { risk: { type: 'number' } }, required: ['risk'] };
 const CONTRACT = JSON.stringify({ jobs: { score: { returns: RISK }, wait: {}, read: {} } });
 const PLAN = { targetProcessDefinitionKey: '9', mappingInstructions: [] };
@@ -32,9 +33,17 @@ const rowOf = (processInstanceKey: string, processDefinitionKey = '1') => ({
 const missing = (name: string, count: number) => ({ name, count, processInstanceKeys: ['of the server'] });
 const fileWith = (text: string) => join(directoryWith({ 'contract.json': text }), 'contract.json');
 
-/** All instances have skipped `score`, and have no variables. */
+/** All instances have passed `score` when it returned nothing, and have no variables. */
 const serverWith = (openLinks = []) => ({
-  modelsOf: async (key) => [{ key, kind: 'process', id: 'p', base64: btoa(TARGET), links: [] }],
+  modelsOf: async (key) => [
+    {
+      key,
+      kind: 'process',
+      id: 'p',
+      base64: btoa(key === PLAN.targetProcessDefinitionKey ? TARGET : SOURCE),
+      links: [],
+    },
+  ],
   statesOf: vi.fn(async (_source, { processInstanceKeys: keys }) => [
     {
       count: keys.length,
@@ -48,6 +57,11 @@ const serverWith = (openLinks = []) => ({
 
 const checked = (file, found = NOTHING, rows = [rowOf('7'), rowOf('8')], server = serverWith()) =>
   withContractVariables(found, file, rows, PLAN, server);
+
+it('reports no variable that the instances miss in their own version too', async () => {
+  const rows = [rowOf('7', PLAN.targetProcessDefinitionKey)];
+  expect((await checked(fileWith(CONTRACT), NOTHING, rows)).missingVariables).toEqual([]);
+});
 
 it(
   'asks for the instances of each version in parts, and adds up what they miss',

@@ -404,3 +404,21 @@ describe('a new form', () => {
     expect([at('wait'), at('review')]).toEqual([isNeeded ? finding : '', '']);
   });
 });
+
+tableTest([
+  ['may have been bypassed', ['g: exclusiveGateway default=to_book'], ['+skip: g -> wait if "=a"'], ''],
+  ['was passed for certain', [], [], "undo: The job type 'undo' needs 'id'"],
+])('the handler of an activity that %s', (_, before, flows, expected) => {
+  const process = processWith(
+    'p',
+    ...before,
+    'book: serviceTask type=book',
+    '+undo: serviceTask type=undo forCompensation=true',
+    '+on: boundaryEvent attachedTo=book compensatedBy=undo',
+    WAIT,
+    'throw: endEvent compensate=*',
+    ...flows,
+  );
+  const jobs = { book: { returns: { id: 'string' } }, undo: { reads: { id: 'string' } } };
+  expect(releasing([process], [process], { jobs })('wait').split(',')[0]).toBe(expected);
+});

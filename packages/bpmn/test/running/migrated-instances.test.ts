@@ -83,3 +83,52 @@ tableTest([
   const tokens = parts.map((part) => ({ elementId: 'each', locals: [], ...part }));
   expect(missingIn([process], { variables: [], tokens })).toBe(expected);
 });
+
+const COMPENSATED = [
+  'book: serviceTask type=book',
+  '+undo: serviceTask type=undo forCompensation=true in.id="=x"',
+  '+on: boundaryEvent attachedTo=book compensatedBy=undo',
+];
+const THROW = 'throw: intermediateThrowEvent compensate=*';
+
+tableTest([
+  [
+    'runs, and another throw event has a writer before it',
+    [
+      ...COMPENSATED,
+      'g: exclusiveGateway default=to_throw',
+      THROW,
+      script('read', 'x'),
+      `+${WRITE}`,
+      '+other: intermediateThrowEvent compensate=*',
+      '+f1: g -> write if "=a"',
+      '+f2: write -> other',
+      '+f3: other -> read',
+    ],
+    'undo throw',
+    '',
+  ],
+  [
+    'gets its variable between its activity and the throw event',
+    [
+      WRITE,
+      'g: exclusiveGateway default=to_wait',
+      WAIT,
+      ...COMPENSATED,
+      '+back: book -> write',
+      `+${THROW}`,
+      '+out: g -> throw if "=a"',
+    ],
+    'wait',
+    '',
+  ],
+  ['has a writer that was passed', [WRITE, ...COMPENSATED, WAIT, THROW], 'wait', 'x: write > undo'],
+  [
+    'has a writer that was passed, and its activity ahead',
+    [WRITE, WAIT, ...COMPENSATED, THROW],
+    'wait',
+    'x: write > undo',
+  ],
+])('a compensation handler %s', (_, steps, elementIds, expected) => {
+  expect(missingIn([processWith('p', ...steps)], instanceAt(elementIds))).toBe(expected);
+});

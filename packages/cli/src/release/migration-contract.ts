@@ -15,6 +15,7 @@ import {
 import { messageOf } from '@grevy/protocol/message-of';
 import { readProjectContract } from '../check/project-contract.js';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
+import { undefinedIfRejected } from '../rest/rest-client.js';
 import { CommandFailure } from '../terminal/failure.js';
 
 type Plan = TargetPlan & { readonly targetProcessDefinitionKey: string };
@@ -73,6 +74,7 @@ async function checkVariables(
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));
+    const own = await server.modelsOf(source).catch(undefinedIfRejected());
     for (let first = 0; first < keys.length; first += DRY_RUN_INSTANCES_PER_REQUEST) {
       const processInstanceKeys = keys.slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST);
       for (const group of await server.statesOf(source, { paths: target.paths, processInstanceKeys })) {
@@ -83,7 +85,11 @@ async function checkVariables(
           count,
           processInstanceKeys: [processInstanceKey],
         });
-        const { missingVariables, keptModels } = target.check({ ...stateOf(group), isCalled }, openLinks);
+        const { missingVariables, keptModels } = target.check(
+          { ...stateOf(group), isCalled },
+          openLinks,
+          own,
+        );
         results.push({
           missingVariables: missingVariables.map(counted),
           keptModels: keptModels.map(counted),

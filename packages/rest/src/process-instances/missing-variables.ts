@@ -10,9 +10,9 @@ import {
   type Read,
 } from '@grevy/api';
 import { loadOpenFiles, type OpenFiles } from '@grevy/gateway/model-check/release/running-server';
-import { isPermitted, unauthorizedReadReason } from '@grevy/protocol';
+import { FULL_ACCESS, isPermitted, unauthorizedReadReason } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { inPages } from '@grevy/read-model';
+import { type Filter, inPages, pagesOf } from '@grevy/read-model';
 import { boundModels, formModel } from '../bound-models.js';
 import type { Call } from '../call.js';
 import { readOrRefuse, READS_DEFINITIONS } from '../permissions.js';
@@ -65,7 +65,7 @@ async function checkEach(
   };
   const target = await server.modelsOf(plan.targetProcessDefinitionKey);
   const openFiles: OpenFiles = new Map();
-  return inPages(keys, async (processInstanceKeys) => {
+  const checkVersion = async (sourceKey: string, processInstanceKeys: readonly string[]) => {
     const instances = await readModel.ask('instance-tokens', { processInstanceKeys }, call.access);
     await loadOpenFiles(
       openFiles,
@@ -73,9 +73,11 @@ async function checkEach(
       target,
       server,
     );
+    // Without the instances' own version, the check reports every missing variable, and not only those that the migration causes.
+    const source = await server.modelsOf(sourceKey).catch(() => undefined);
     const results = await gateway.reader.run(
       'checkMigratedData',
-      { target, plan, openFiles, instances },
+      { target, plan, openFiles, source, instances },
       call,
     );
     return instances.flatMap(({ processInstanceKey }, index) => {
@@ -85,5 +87,22 @@ async function checkEach(
         ? { missingVariables: data.missingVariables.map(counted), keptModels: data.keptModels.map(counted) }
         : [];
     });
+  };
+  return inPages(keys, async (page) => {
+    const filter: Filter = {
+      kind: 'field',
+      field: 'processInstanceKey',
+      comparison: { operator: '$in', value: page },
+    };
+    const results: Partial<MigrationVariables>[] = [];
+    for await (const rows of pagesOf(readModel, 'process-instances', filter, FULL_ACCESS))
+      for (const [sourceKey, ofVersion] of Map.groupBy(rows, (row) => row.processDefinitionKey))
+        results.push(
+          ...(await checkVersion(
+            sourceKey,
+            ofVersion.map((row) => row.processInstanceKey),
+          )),
+        );
+    return results;
   });
 }

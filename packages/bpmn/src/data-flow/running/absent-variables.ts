@@ -49,7 +49,7 @@ function lacks(need: Need, after: Outlook, before: Outlook): boolean {
   const isCurrent = ({ by }: Write): boolean =>
     !kept.some((link) => link.by === by || before.version.callsTo(by.process).includes(link.by));
   return (
-    after.lacks(need) &&
+    after.lacksUnlessBypassed(need) &&
     !kept.some((link) => link.results.has(need.name) && arrives(link)) &&
     !flow.writes.get(need.name)?.some((write) => before.isFixed(write) && isCurrent(write) && arrives(write))
   );

@@ -38,7 +38,10 @@ export class Outlook {
       { last: this.#beforeListener(process) ?? flow.controlFlowOf(process).started, locals: [] },
     ];
     const current = this.#positions.map(({ last }) => last);
-    this.#passed = closureOf(current, earlierPoints);
+    // The throw event that has started a running handler has a token of its own. The other throw events need not have been passed.
+    this.#passed = closureOf(current, (point) =>
+      earlierPoints(point).filter((earlier) => !isHandlerEntry(point) || !isCompensating(earlier)),
+    );
     this.ahead = closureOf(
       current.flatMap((point) => this.#pendingPoints(point)),
       (point) => this.#laterPoints(point),
@@ -86,27 +89,48 @@ export class Outlook {
   }
 
   /**
+   * Works like `lacks`, but leaves out a compensation handler whose activity the instance may have bypassed. If the variable comes
+   * with that activity, its absence is what a new instance would show at this place too.
+   */
+  lacksUnlessBypassed(need: Need): boolean {
+    const { flow } = this.version;
+    const isPresentAt = ({ element, stage }: Point): boolean => {
+      const by = flow.dataOf(element);
+      return by !== undefined && flow.valueAt(need.name, flow.positionOf(by, stage)).presence === 'present';
+    };
+    return this.lacks(
+      need,
+      (point) =>
+        isHandlerEntry(point) &&
+        need.presence === 'present' &&
+        !this.#positions.some(({ last }) => isPresentAt(last)),
+    );
+  }
+
+  /**
    * Whether the instance can reach the element that needs a variable before anything has written that variable in the root scope.
    */
   arrivesUnwritten(need: Need, isBarred?: (point: Point) => boolean): boolean {
     if (!this.reaches(need)) return false;
     const { name, by, point, input, presence } = need;
     const isDemanded = input !== undefined && !need.isOptional;
-    const writes = need.writes.filter(
-      (write) => !(isDemanded && write.isDeclaredOptional) && !(this.hasNewLinks && this.isFixed(write)),
-    );
+    const allWrites = need.writes.filter((write) => !(isDemanded && write.isDeclaredOptional));
+    // An open task or a running call keeps its old version, and so may lack a write. Its later runs use the new version.
+    const writes = allWrites.filter((write) => !(this.hasNewLinks && this.isFixed(write)));
     // The variable counts as supplied if the instance can still reach an element that writes it before it is read. That element
     // may be on a parallel branch, so it need not lie on every path to the reading element.
-    const isSupplied = writes.some(
+    const isSupplied = allWrites.some(
       (write) =>
         this.ahead.has(write.point) &&
-        !this.hasPassed(write) &&
+        (this.#sharesCall(write, need) || (writes.includes(write) && !this.hasPassed(write))) &&
         this.version.preceding(point).has(write.point),
     );
     if (isSupplied && !(isDemanded && presence !== 'present')) return false;
-    const stops = new Set(writes.flatMap((write) => this.#pointsOf(write)));
-    const unwritten = (points: readonly Point[]): readonly Point[] =>
-      points.filter((each) => !stops.has(each) && isBarred?.(each) !== true);
+    const unwrittenBy = (some: readonly Write[]) => {
+      const stops = new Set(some.flatMap((write) => this.#pointsOf(write)));
+      return (each: Point): boolean => !stops.has(each) && isBarred?.(each) !== true;
+    };
+    const [isUnwrittenNow, isUnwrittenLater] = [unwrittenBy(writes), unwrittenBy(allWrites)];
     const readers = [by, ...this.version.callsTo(by.process)];
     const isVisible = (local: Token['locals'][number]): boolean =>
       local.name === name && readers.some(({ element }) => isWithin(element, local.elementId));
@@ -114,9 +138,7 @@ export class Outlook {
       ({ last, locals }) =>
         !locals.some(isVisible) &&
         ((input !== undefined && last === point) ||
-          closureOf(unwritten(this.#pendingPoints(last)), (each) => unwritten(this.#laterPoints(each))).has(
-            point,
-          )),
+          this.#pathsFrom(this.#pendingPoints(last).filter(isUnwrittenNow), isUnwrittenLater).has(point)),
     );
   }
 
@@ -148,12 +170,32 @@ export class Outlook {
   }
 
   /**
+   * Returns the points that a token can reach through passable points alone. It reaches a compensation handler only if it has passed
+   * or reaches both the handler's activity and a throw event.
+   */
+  #pathsFrom(start: readonly Point[], isPassable: (point: Point) => boolean): ReadonlySet<Point> {
+    const reached = new Set(start.filter((point) => !isHandlerEntry(point)));
+    const isEntered = (next: Point): boolean =>
+      next.predecessors.every((each) => reached.has(each) || this.#passed.has(each));
+    for (const point of reached)
+      for (const next of isCompensating(point) ? point.successors : this.#laterPoints(point))
+        if (isPassable(next) && (!isHandlerEntry(next) || isEntered(next))) reached.add(next);
+    return reached;
+  }
+
+  /**
    * Returns the points in this process's control flow at which a variable write takes effect. For a write in a called process,
    * those are the ends of the call activities that call it.
    */
   #pointsOf({ point, by }: Write): readonly Point[] {
     const calls = this.version.callsTo(by.process);
     return [point, ...calls.map((call) => this.version.flow.positionOf(call, 'result').point)];
+  }
+
+  /** Whether one call leads to both the writer and the reader. Each run of that call then writes the variable anew. */
+  #sharesCall(write: Write, need: Need): boolean {
+    const calls = this.version.callsTo(need.by.process);
+    return this.version.callsTo(write.by.process).some((call) => calls.includes(call));
   }
 
   #isOpen({ by, job, name }: Exchange): boolean {
@@ -220,16 +262,19 @@ export class Outlook {
 
   /**
    * Returns the successors of a point that can still run. Start events are excluded, because an active sub-process has already
-   * passed its start. Event sub-processes are excluded if their scope has been interrupted.
+   * passed its start. Event sub-processes are excluded if their scope has been interrupted. An active compensation throw event has
+   * already started its handlers.
    */
   #pendingPoints({ successors }: Point): readonly Point[] {
-    return successors.filter(
-      ({ element, stage }) =>
-        stage !== 'entry' ||
-        (element.elementType === 'EVENT_SUB_PROCESS'
-          ? !this.#interrupted.has(element.flowScope)
-          : element.elementType !== 'START_EVENT'),
-    );
+    return successors
+      .filter((next) => !isCompensating(next))
+      .filter(
+        ({ element, stage }) =>
+          stage !== 'entry' ||
+          (element.elementType === 'EVENT_SUB_PROCESS'
+            ? !this.#interrupted.has(element.flowScope)
+            : element.elementType !== 'START_EVENT'),
+      );
   }
 }
 
@@ -254,6 +299,16 @@ function interruptedScopes(
         : [],
     ),
   );
+}
+
+/** Whether the point is the entry of a compensation handler, which follows both its activity and a throw event. */
+function isHandlerEntry({ follows, element }: Point): boolean {
+  return follows === 'all' && element.elementType !== 'PARALLEL_GATEWAY';
+}
+
+/** Whether the point is the one that follows every compensation throw event. */
+function isCompensating({ element, successors }: Point): boolean {
+  return element.elementType === 'PROCESS' && successors.some(isHandlerEntry);
 }
 
 function isWithin(element: ProcessElement, scopeId: string): boolean {

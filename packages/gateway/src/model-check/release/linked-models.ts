@@ -116,7 +116,9 @@ export function follow(
       const place = { processId: owner.id, elementId };
       if (targetId === undefined || binding.type === 'evaluatedVersionTag') {
         targets.set(`${owner.id} ${elementId}`, 'unknown');
-        const mayChange = binding.type !== 'deployment' && release.some(({ name }) => name.startsWith(kind));
+        const mayChange =
+          binding.type !== 'deployment' &&
+          release.some((each) => each.name.startsWith(kind) && isChanged(each));
         const message = `An expression selects the ${kind}, so it was not checked. Test the change, and accept this finding in the contract.`;
         if (mayChange) unfollowed.push({ ...place, message, isExpression: true });
         continue;

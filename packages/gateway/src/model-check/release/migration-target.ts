@@ -26,6 +26,8 @@ export interface MigratedInstances {
   readonly target: readonly BoundModel[];
   readonly plan: TargetPlan;
   readonly openFiles: OpenFiles;
+  /** The models of the version that the instances run, unless the caller may not read them. */
+  readonly source: readonly BoundModel[] | undefined;
   readonly instances: readonly (InstanceState & { readonly openLinks: readonly OpenLink[] })[];
 }
 
@@ -38,6 +40,7 @@ export class MigrationTarget {
   readonly #linked: Linked;
   readonly #skipped: SkippedWrites;
   readonly #open: OpenModels;
+  readonly #sources = new Map<readonly BoundModel[], SkippedWrites>();
 
   /**
    * Analyses the data flow of a migration's target process.
@@ -47,7 +50,7 @@ export class MigrationTarget {
     target: readonly BoundModel[],
     private readonly plan: TargetPlan,
     openFiles: OpenFiles,
-    contract?: Contract,
+    private readonly contract?: Contract,
   ) {
     this.#linked = follow(readBound(target));
     const models = readModelData(this.#linked.sources, contract);
@@ -60,14 +63,20 @@ export class MigrationTarget {
     return this.#skipped.paths;
   }
 
-  check(instance: InstanceState, openLinks: readonly OpenLink[]): MigratedData {
+  /**
+   * Checks one instance.
+   * @param source the models of the version that the instance runs
+   */
+  check(
+    instance: InstanceState,
+    openLinks: readonly OpenLink[],
+    source?: readonly BoundModel[],
+  ): MigratedData {
     const { mappingInstructions, replaceFormElementIds: replacedFormIds = [] } = this.plan;
     const state = { ...withMappedIds(instance, mappingInstructions), replacedFormIds };
     const links = openLinks.flatMap((link) => {
       if (link.calledProcessId !== null) return link;
-      const elementId =
-        mappingInstructions.find((each) => each.sourceElementId === link.elementId)?.targetElementId ??
-        link.elementId;
+      const elementId = this.#targetIdOf(link.elementId);
       return replacedFormIds.includes(elementId) ? [] : { ...link, elementId };
     });
     const keptModels = this.#open.keptAgainst(this.#linked, links).flatMap((link) => {
@@ -79,7 +88,34 @@ export class MigrationTarget {
         ? []
         : { calledProcessId, elementId, kind, id, misfits };
     });
-    return { missingVariables: this.#skipped.of(this.#beforeInputs(state)), keptModels };
+    // A variable that the instance misses at the same places of its own version is no fault of the migration.
+    const isCaused = (missing: SkippedWrite) =>
+      source === undefined ||
+      !this.#skippedIn(source)
+        .of(instance)
+        .some(
+          ({ name, writtenBy, readBy }) =>
+            name === missing.name &&
+            this.#targetIdOf(writtenBy) === missing.writtenBy &&
+            this.#targetIdOf(readBy) === missing.readBy,
+        );
+    return { missingVariables: this.#skipped.of(this.#beforeInputs(state)).filter(isCaused), keptModels };
+  }
+
+  #skippedIn(source: readonly BoundModel[]): SkippedWrites {
+    const known = this.#sources.get(source);
+    if (known !== undefined) return known;
+    const { process, sources } = follow(readBound(source));
+    const skipped = new SkippedWrites(process, readModelData(sources, this.contract));
+    this.#sources.set(source, skipped);
+    return skipped;
+  }
+
+  #targetIdOf(elementId: string): string {
+    return (
+      this.plan.mappingInstructions.find((each) => each.sourceElementId === elementId)?.targetElementId ??
+      elementId
+    );
   }
 
   /**
@@ -101,6 +137,7 @@ export function checkMigratedData({
   target,
   plan,
   openFiles,
+  source,
   instances,
 }: MigratedInstances): readonly MigratedData[] {
   const analysed = new MigrationTarget(target, plan, openFiles);
@@ -108,7 +145,7 @@ export function checkMigratedData({
   return instances.map((instance) => {
     const { tokens, variables, openLinks, isCalled } = instance;
     const state = JSON.stringify([tokens, variables, openLinks, isCalled]);
-    const data = byState.get(state) ?? analysed.check(instance, openLinks);
+    const data = byState.get(state) ?? analysed.check(instance, openLinks, source);
     byState.set(state, data);
     return data;
   });
