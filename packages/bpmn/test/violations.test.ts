@@ -271,3 +271,35 @@ it(
     expect(findingsOf(steps, options)).toContain('can only be');
   },
 );
+
+const EACH = 'serviceTask type=work loop.inputCollection="=lines"';
+const undoing = (id: string) => [
+  `+undo: ${EACH} forCompensation=true`,
+  `+on: boundaryEvent attachedTo=${id} compensatedBy=undo`,
+];
+const failing = (id: string) => [
+  `+failed: boundaryEvent attachedTo=${id} error=E`,
+  '+throw: endEvent compensate=*',
+  '+f: failed -> throw',
+];
+const CANCELING =
+  '+cancel: subProcess triggeredByEvent=true {\nhalt: startEvent signal=halt\nthrow: endEvent compensate=*\nf: halt -> throw\n}';
+
+tableTest([
+  ['fails halfway', [`book: ${EACH}`, ...undoing('book'), ...failing('book')], 'failed'],
+  ['is canceled halfway', [`book: ${EACH}`, ...undoing('book'), CANCELING], 'cancel'],
+  [
+    'is compensated only after it has completed',
+    [`book: ${EACH}`, 'pay: serviceTask type=work', ...undoing('book'), ...failing('pay')],
+    undefined,
+  ],
+  [
+    'has its handler at the task before it',
+    ['begin: task', `book: ${EACH}`, ...undoing('begin'), ...failing('book')],
+    undefined,
+  ],
+])('a compensated loop that %s', (_, steps, interruption) => {
+  expect(/If '(\w+)' interrupts/.exec(findingsOf(steps, { kinds: ['interrupted-loop'] }))?.[1]).toBe(
+    interruption,
+  );
+});

@@ -59,7 +59,7 @@ function throwersFor(
  * an event sub-process can also compensate elements of the outer scope.
  * @param around the activity and its enclosing elements, innermost first
  */
-function compensatedBy(thrower: FlowNode, around: readonly ProcessElement[]): FlowNode | undefined {
+export function compensatedBy(thrower: FlowNode, around: readonly ProcessElement[]): FlowNode | undefined {
   const scope = drawnScopeOf(thrower);
   const seen = scope.elementType === 'EVENT_SUB_PROCESS' ? [scope, drawnScopeOf(scope)] : [scope];
   const activityId =

@@ -10,11 +10,14 @@ import { TestCluster } from '@grevy/test-support/engine/test-cluster';
 export class MigrationScene {
   readonly cluster: TestCluster;
 
-  constructor(partitionCount = 1) {
+  constructor(partitionCount = 1, limits = {}, featureLevel?: number) {
     // With the driver's constant random number, a `uuid()` that is evaluated again would pass for a kept one.
     let draws = 0;
     const random = () => ((draws += 1) * Math.SQRT2) % 1;
-    this.cluster = new TestCluster(partitionCount, {}, undefined, { environment: { random } });
+    this.cluster = new TestCluster(partitionCount, limits, undefined, {
+      featureLevel,
+      environment: { random },
+    });
   }
 
   deploy(...models: readonly string[]): void {

@@ -50,6 +50,7 @@ const SEVERITIES = {
   'overwritten-input': 'warning',
   'input-order': 'warning',
   'copied-collection': 'note',
+  'interrupted-loop': 'warning',
   incomplete: 'warning',
   'breaking-change': 'warning',
   unchecked: 'warning',

@@ -12,6 +12,7 @@ import { forgottenFlows } from './forgotten-flows.js';
 import { formPropertyMistakes } from './form-properties.js';
 import { impossibleComparisons } from './impossible-comparisons.js';
 import { inputOrderMistakes } from './input-order.js';
+import { interruptedLoops } from './interrupted-loops.js';
 import { invisibleLocals } from './invisible-locals.js';
 import { missingEqualsSigns } from './missing-equals-signs.js';
 import { misspeltVariables } from './misspelt-variables.js';
@@ -95,6 +96,7 @@ function* mistakesOfModels(flow: DataFlow): Generator<Mistake> {
     sharedVariables,
     sharedAnswers,
     copiedCollections,
+    interruptedLoops,
     overwrittenInputs,
     inputOrderMistakes,
     unreturnedVariables,

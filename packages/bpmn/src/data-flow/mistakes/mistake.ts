@@ -18,6 +18,7 @@ export interface Mistake {
     | 'overwritten-input'
     | 'input-order'
     | 'copied-collection'
+    | 'interrupted-loop'
     | 'incomplete'
     | 'uncaught-event'
     | 'missing-equals-sign'
