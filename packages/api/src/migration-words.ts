@@ -177,8 +177,23 @@ export function formatUncheckedVariables(instances: string, reasons: readonly st
   ].join(' ');
 }
 
-export function formatTokenConflict(conflict: TokenConflict): string {
+type DescribedConflict = Omit<TokenConflict, 'count' | 'processInstanceKeys'>;
+
+export function formatMoveConflict(conflict: DescribedConflict): string {
+  const { kind, elementId } = conflict;
+  if (kind === 'REPEATED_STEP')
+    return `'${elementId}' may have run already, and would run again, although the move does not go back over it.`;
+  if (kind === 'SKIPPED_STEP')
+    return `'${elementId}' has not run yet, and would be skipped, although the move does not jump over it.`;
+  return formatTokenConflict(conflict);
+}
+
+export function formatTokenConflict(conflict: DescribedConflict): string {
   const { kind, elementId, otherElementId, repeatedIds, suggestedElementId } = conflict;
+  const unlessCalled = (place: string) =>
+    otherElementId === ''
+      ? `has it ${place}`
+      : `has moved it into or out of the process that '${otherElementId}' calls`;
   switch (kind) {
     case 'STUCK_JOIN':
       return `The join '${elementId}' would wait for ever, because the branch with '${otherElementId}' gets no token.`;
@@ -189,9 +204,22 @@ export function formatTokenConflict(conflict: TokenConflict): string {
       return `The tokens at '${elementId}' and '${otherElementId}' are no longer joined, so ${consequence}.`;
     }
     case 'REPEATED_STEP':
-      return `'${elementId}' may have run already, and would run again, because the target has it further on.`;
+      return `'${elementId}' may have run already, and would run again, because the target ${unlessCalled('further on')}.`;
     case 'SKIPPED_STEP':
-      return `'${elementId}' has not run yet, and would be skipped, because the target has it earlier.`;
+      return `'${elementId}' has not run yet, and would be skipped, because the target ${unlessCalled('earlier')}.`;
+    case 'REPEATED_EVENT': {
+      const remedy =
+        suggestedElementId === ''
+          ? 'It cannot be mapped, because its type or its element has changed.'
+          : `If it is the same event, map it with --map ${otherElementId}=${suggestedElementId}.`;
+      return `The event '${otherElementId}' has fired already, and would fire again as '${elementId}'. ${remedy}`;
+    }
+    case 'REPEATED_LISTENER':
+      return `The listener '${otherElementId}' of '${elementId}' has started already, and would run again, because the target has it further on.`;
+    case 'SKIPPED_LISTENER':
+      return `The listener '${otherElementId}' of '${elementId}' has not run yet, and would be skipped, because the target has it earlier.`;
+    case 'MOVING_TOKEN':
+      return `Not everything was checked, because a token in '${elementId}' is between two elements. Try again, and resume the instance first if it is suspended.`;
     case 'LOST_COMPENSATION':
       return (
         `'${elementId}' has completed, and could no longer be compensated, because its boundary event '${otherElementId}' is not mapped. ` +

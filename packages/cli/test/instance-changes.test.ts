@@ -124,9 +124,41 @@ it.each([
   const route = 'POST /grevy/process-instances/1/modification';
   const { requests, output } = await grevy(`move 1 ${from} ship`, { [route]: { activatedElements } });
   expect(requests).toEqual([
-    [route, { moveInstructions: [{ sourceElementInstruction, targetElementId: 'ship' }] }],
+    [
+      route,
+      { moveInstructions: [{ sourceElementInstruction, targetElementId: 'ship' }], acceptedConflictIds: [] },
+    ],
   ]);
   expect(output).toEqual([text]);
+});
+
+describe('a move with a conflict', () => {
+  const route = 'POST /grevy/process-instances/1/modification';
+  const conflicts = ['a', 'b'].map((id) => ({
+    id: `repeated-step:${id}`,
+    message: `'${id}' would run again.`,
+  }));
+  const dryRun = { [`${route}-dry-run`]: { movedTokens: 1, conflicts } };
+  const described = [
+    containing("'a' would run again. [repeated-step:a] (accepted)"),
+    containing("'b' would run again. [repeated-step:b]"),
+    containing('add --accept repeated-step:b'),
+  ];
+
+  it('is only described by a dry run', async () => {
+    const { output, requests } = await grevy('move 1 pay ship --dry-run --accept repeated-step:a', dryRun);
+    expect(output).toEqual(['Moving 1 token from pay to ship would be rejected:', ...described]);
+    expect(requests.map(([each]) => each)).toEqual([`${route}-dry-run`]);
+  });
+
+  it('fails with the descriptions and the flag that accepts it', async () => {
+    const result = await grevy('move 1 pay ship --accept repeated-step:a', {
+      ...dryRun,
+      [route]: rejected(409),
+    });
+    expect([result.exitCode, result.output]).toEqual([1, [containing('Nothing has moved'), ...described]]);
+    expect(bodiesOf(result, route)).toMatchObject([{ acceptedConflictIds: ['repeated-step:a'] }]);
+  });
 });
 
 it.each([
@@ -147,7 +179,7 @@ describe('grevy migrate', () => {
   const DEFINITIONS = 'POST /process-definitions/search';
   const MIGRATION = 'POST /grevy/process-instances/1/migration';
   const DRY_RUN = 'POST /grevy/process-instances/migration-dry-run';
-  const PLAN = { targetProcessDefinitionKey: '13', mappingInstructions: [] };
+  const PLAN = { targetProcessDefinitionKey: '13', mappingInstructions: [], acceptedConflictIds: [] };
   const COUNTS = { checked: 1, migratable: 1, rejections: [], fingerprints: [] };
   const checkedAs = (fingerprint: string) => ({
     ...COUNTS,

@@ -83,18 +83,3 @@ it('gives a program the command that repairs a token which does not fit the targ
   const { stdout } = await migrate('1 --json', { [MIGRATION]: { tokenConflicts: [conflict] } });
   expect(JSON.parse(stdout).repairCommands).toEqual(['grevy modify 1 --activate pack']);
 });
-
-it('migrates nothing on a server of 1.7, which would not reject a harmful conflict', async () => {
-  const conflict = {
-    kind: 'REPEATED_STEP',
-    elementId: 'pay',
-    otherElementId: '',
-    activateIds: [],
-    terminateIds: [],
-  };
-  const result = await migrate('1', {
-    [DRY_RUN]: { ...CHECKED, tokenConflicts: [{ ...conflict, ...GROUP }] },
-  });
-
-  expect([result.stderr, bodiesOf(result, MIGRATION)]).toEqual([containing('needs a newer server'), []]);
-});

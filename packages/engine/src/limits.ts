@@ -478,6 +478,9 @@ export const TOKEN_CONFLICT_REPORT = { conflicts: 100, repeatedSteps: 5 } as con
  */
 export const MAX_TOKEN_GRAPH_ENTRIES = 500_000;
 
+/** The number of definitions behind one call activity in which a migration looks for moved steps. The nearest come first. */
+export const MAX_COMPARED_CALLED_PROCESSES = 100;
+
 /** The maximum number of multi-instance items that a correction's rejection or warning lists. Further items are only counted. */
 export const MAX_NAMED_ROWS = 10;
 

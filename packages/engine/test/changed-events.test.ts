@@ -78,7 +78,12 @@ function between(source: string, target: string, partitionCount = 1) {
     const { record, reason } = scene.migrate(key, 'p', { reportsKeptProperties: true, ...fields }, intent);
     return (
       reason ??
-      record.value.keptProperties.map(({ elementId, property, kept, target }) => ({ elementId, property, kept, target }))
+      record.value.keptProperties.map(({ elementId, property, kept, target }) => ({
+        elementId,
+        property,
+        kept,
+        target,
+      }))
     );
   };
   return { scene, key, migrate, deploy };

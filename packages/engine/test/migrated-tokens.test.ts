@@ -3,26 +3,7 @@ import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { describe, expect, it } from 'vitest';
 import { TOKEN_CONFLICT_REPORT } from '../src/limits.js';
 import { MigrationScene } from './support/migration-scene.js';
-
-const GATEWAYS = { and: 'parallel', xor: 'exclusive', or: 'inclusive' };
-
-/** From paths such as `start and1 a and2, and1 b and2`. Elements that are not declared are gateways, ends or service tasks. */
-function scope(paths: string, ...declared: string[]): string {
-  const rows = paths.split(', ').map((path) => path.split(' '));
-  const typeOf = (id: string) => {
-    const kind = id.replace(/\d/, '');
-    if (kind in GATEWAYS) return `${GATEWAYS[kind]}Gateway`;
-    return ['start', 'end'].includes(kind) ? `${kind}Event` : 'serviceTask type=work';
-  };
-  const ids = [...new Set(rows.flat())].filter((id) => !declared.some((line) => line.startsWith(`${id}:`)));
-  const flows = rows.flatMap((row) =>
-    row.slice(1).map((to, index) => {
-      const from = row[index];
-      return `${from}_${to}: ${from} -> ${to}${/^x?or1$/.test(from) ? ` if "=${to} != false"` : ''}`;
-    }),
-  );
-  return [...ids.map((id) => `${id}: ${typeOf(id)}`), ...declared, ...flows].join('\n');
-}
+import { scope } from './support/written-paths.js';
 
 const sub = (paths: string, attributes = '') => `sub: subProcess ${attributes} {\n${scope(paths)}\n}`;
 const REMINDER =
@@ -252,9 +233,11 @@ it('says that it has left out conflicts', { tags: 'long' }, () => {
   expect(skipping(conflicts + 2)).toEqual([...listed, 'TOO_LARGE p']);
 });
 
-it('names tokens that an earlier migration has put in a row', () => {
+it('names tokens that an earlier migration has put in a row, unless the paths stay as they are', () => {
   const { scene, key, check } = sceneOf(scope(TWO), '', scope('start a b pay'));
   scene.migrate(key, 'p');
+  expect(check().tokenConflicts).toEqual([]);
+  scene.deploy(`process p\n${scope('start a b pay ship')}`);
   expect(check().tokenConflicts).toMatchObject([{ kind: 'UNJOINED_TOKENS', terminateIds: ['b'] }]);
 });
 

@@ -22,6 +22,9 @@ import { TableSet } from '../src/state/table/table-set.js';
 const UNRELEASED: readonly string[] = [
   ...['COMPLETION_KEPT', 'FAILURE_KEPT', 'ERROR_KEPT'].map((name) => `jobs.state ${name}`),
   'PROCESS_INSTANCE_SUSPENSION.commandValue JOB',
+  ...['REPEATED_EVENT', 'REPEATED_LISTENER', 'SKIPPED_LISTENER', 'MOVING_TOKEN'].map(
+    (kind) => `PROCESS_INSTANCE_MIGRATION.tokenConflicts.kind ${kind}`,
+  ),
 ];
 
 const LINE_LENGTH = 140;

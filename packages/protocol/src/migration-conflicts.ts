@@ -1,9 +1,9 @@
-/** The IDs by which a client accepts the conflicts of a migration, and the conflicts that reject it otherwise (spec 30 §8.11). */
+/** The IDs by which a client accepts the conflicts of a migration or a move, and the conflicts that reject it otherwise (spec 30 §8.11). */
 import type { TokenConflictValue } from './values/process-instance-migration.js';
 
 type Conflict = Pick<TokenConflictValue, 'kind' | 'elementId' | 'otherElementId'>;
 
-/** Whether each kind repeats, skips or strands work. TOO_LARGE may hide a conflict that does. */
+/** Whether each kind repeats, skips or strands work. TOO_LARGE and MOVING_TOKEN may hide a conflict that does. */
 const IS_HARMFUL: Readonly<Record<Conflict['kind'], boolean>> = {
   STUCK_JOIN: true,
   UNJOINED_TOKENS: true,
@@ -13,6 +13,10 @@ const IS_HARMFUL: Readonly<Record<Conflict['kind'], boolean>> = {
   LOST_COMPENSATION: true,
   NEW_COMPENSATION: false,
   MOVED_COMPENSATION: true,
+  REPEATED_EVENT: true,
+  REPEATED_LISTENER: true,
+  SKIPPED_LISTENER: true,
+  MOVING_TOKEN: true,
 };
 
 /**
@@ -31,7 +35,7 @@ export function idOfTokenConflict({ kind, elementId, otherElementId }: Conflict)
   return conflictIdOf(kind, elementId, otherElementId);
 }
 
-/** Returns the IDs of the conflicts that reject a migration, which are the harmful ones that have not been accepted. */
+/** Returns the IDs of the conflicts that reject a request, which are the harmful ones that have not been accepted. */
 export function rejectingIdsOf(
   conflicts: readonly Conflict[],
   acceptedIds: readonly string[],
@@ -40,13 +44,14 @@ export function rejectingIdsOf(
   return [...new Set(ids)].filter((id) => !acceptedIds.includes(id));
 }
 
-/** Returns the reason why the conflicts reject the migration of an instance, or undefined if they do not. */
+/** Returns the reason why the conflicts reject the migration or modification of an instance, or undefined if they do not. */
 export function conflictRejectionOf(
+  action: 'migrate' | 'modify',
   processInstanceKey: string,
   conflicts: readonly Conflict[],
   acceptedIds: readonly string[],
 ): string | undefined {
   const ids = rejectingIdsOf(conflicts, acceptedIds);
   if (ids.length === 0) return undefined;
-  return `Expected to migrate process instance '${processInstanceKey}' but work could be repeated, skipped or stranded, and these conflicts have not been accepted: ${ids.join(',')}`;
+  return `Expected to ${action} process instance '${processInstanceKey}' but work could be repeated, skipped or stranded, and these conflicts have not been accepted: ${ids.join(',')}`;
 }

@@ -44,16 +44,6 @@ const EXPECTED_FAILURES: readonly ExpectedFailure[] = [
       'A signal takes effect at once on its own partition, and after the next steps of the instances on the others.',
   },
   {
-    file: THROWN_EVENTS,
-    test: 'an instance receives the message of its own last step on one partition and on three',
-    fault: 'The sender does not wait, so it ends before its message returns from another partition.',
-  },
-  {
-    file: 'packages/simulator/test/findings/erasure-of-a-kept-message.test.ts',
-    test: 'a kept message is erased with the next case that awaited it, on 3 brokers',
-    fault: 'The partition of a message does not learn that its receiver on another partition was erased.',
-  },
-  {
     file: 'packages/simulator/test/lasting-faults.system.test.ts',
     test: 'given followers that were deposed twice, then they replace an isolated leader within 30 s',
     fault:

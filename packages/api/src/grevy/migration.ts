@@ -109,13 +109,14 @@ const tokenConflict = object({
   /**
    * The element at which the conflict occurs. Depending on `kind`, it is the join that would wait for ever, the element of the
    * first of two tokens that are never joined, the step that would be repeated or skipped, the process that is too large to
-   * check, or the completed activity that would not be compensated.
+   * check, the completed activity that would not be compensated, the event that would fire again, or the element of a listener.
    */
   elementId: text,
   /**
    * For a join that would wait for ever, the last element of the branch that gets no token. For two tokens that would never be
    * joined, the element of the second token. For a lost compensation, its boundary event in the old version, and for a new one,
-   * its handler.
+   * its handler. For a step that has moved into or out of a called process, the call activity. For a repeated event, its ID in the
+   * old version. For a listener, its job type.
    */
   otherElementId: text,
   /** The first elements that would run twice, once for each of two tokens that are never joined. */
@@ -126,7 +127,7 @@ const tokenConflict = object({
    */
   activateIds: listOf(text),
   terminateIds: listOf(text),
-  /** For a lost compensation, the boundary event of the target to which the old one can probably be mapped. Otherwise empty. */
+  /** For a lost compensation or a repeated event, the event of the target to which the old one can probably be mapped. Otherwise empty. */
   suggestedElementId: text,
   ...instanceFields,
 });

@@ -154,13 +154,15 @@ export const processInstanceModificationMoveBatchOperationInstruction = namedObj
   },
 );
 
+export const BATCH_MODIFICATION_FIELDS = {
+  ...BATCH_SELECTION,
+  moveInstructions: listOf(processInstanceModificationMoveBatchOperationInstruction),
+  operationReference: optional(int64),
+};
+
 export const processInstanceModificationBatchOperationRequest = namedObject(
   'ProcessInstanceModificationBatchOperationRequest',
-  {
-    ...BATCH_SELECTION,
-    moveInstructions: listOf(processInstanceModificationMoveBatchOperationInstruction),
-    operationReference: optional(int64),
-  },
+  BATCH_MODIFICATION_FIELDS,
 );
 
 export const ancestorScopeInstruction = namedObject('AncestorScopeInstruction', {
@@ -212,12 +214,17 @@ export const processInstanceModificationTerminateInstruction = eitherOf(
   ['elementId', processInstanceModificationTerminateByIdInstruction],
 );
 
-export const processInstanceModificationInstruction = namedObject('ProcessInstanceModificationInstruction', {
+export const MODIFICATION_FIELDS = {
   operationReference: optional(int64),
   activateInstructions: optional(listOf(processInstanceModificationActivateInstruction)),
   moveInstructions: optional(listOf(processInstanceModificationMoveInstruction)),
   terminateInstructions: optional(listOf(processInstanceModificationTerminateInstruction)),
-});
+};
+
+export const processInstanceModificationInstruction = namedObject(
+  'ProcessInstanceModificationInstruction',
+  MODIFICATION_FIELDS,
+);
 
 export const processInstanceSequenceFlowResult = namedObject('ProcessInstanceSequenceFlowResult', {
   sequenceFlowId: text,

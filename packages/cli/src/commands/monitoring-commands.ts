@@ -90,6 +90,12 @@ export function addMonitoringCommands(program: Command): void {
     .argument('<key>', 'key of the process instance')
     .argument('<from>', 'id of the element to end, or the key of one element instance')
     .argument('<to>', 'id of the element to start')
+    .option(
+      '--accept <id>',
+      'move in spite of the conflict with this id, which is printed in brackets; repeat it for several',
+      repeated,
+    )
+    .option('--dry-run', 'only say how many tokens would move, and which conflicts that would cause')
     .action(restAction(async () => (await import('./instances/move.js')).move));
   program
     .command('modify')

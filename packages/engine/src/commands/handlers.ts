@@ -29,6 +29,7 @@ import {
 } from './import/release.js';
 import { importResource } from './import/resource.js';
 import { reportSecretError } from './job/report-secret-error.js';
+import { confirmPublication } from './message-queue/confirm.js';
 import { deliverQueuedMessage, flushForQueue } from './message-queue/deliver.js';
 import { declineMessage } from './message-subscription/decline.js';
 import { endDraining, startDraining } from './process-draining/report.js';
@@ -100,6 +101,7 @@ import {
 } from './process-instance-creation/create.js';
 import { checkMigration } from './process-instance-migration/check.js';
 import { migrateProcessInstance } from './process-instance-migration/migrate.js';
+import { checkModification } from './process-instance-modification/check.js';
 import { modifyProcessInstance } from './process-instance-modification/modify.js';
 import { activateElement } from './process-instance/activate-element.js';
 import { cancel } from './process-instance/cancel.js';
@@ -274,7 +276,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   MESSAGE_BATCH: { EXPIRE: expireMessages },
   IDEMPOTENCY_KEY: { RELEASE: releaseIdempotencyKeys },
   MESSAGE_CORRELATION: { CORRELATE: correlateMessageWithResult },
-  MESSAGE_QUEUE: { DELIVER: deliverQueuedMessage, FLUSH: flushForQueue },
+  MESSAGE_QUEUE: { DELIVER: deliverQueuedMessage, FLUSH: flushForQueue, CONFIRM: confirmPublication },
   CATCH_UP: { CONTINUE: continueCatchUp, FLUSH: flushForCatchUp },
   BUSINESS_ID_CLAIM: {
     ACQUIRE: acquireBusinessId,
@@ -318,7 +320,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   SCHEDULE: { PAUSE: pauseSchedule, RESUME: resumeSchedule, QUERY: SKIPPED },
   TIMER: { TRIGGER: triggerTimer, CANCEL: cancelTimer, FIRE: fireTimer, RESCHEDULE: rescheduleTimer },
   PROCESS_INSTANCE_MIGRATION: { MIGRATE: migrateProcessInstance, CHECK: checkMigration },
-  PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance },
+  PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance, CHECK: checkModification },
   PROCESS_INSTANCE_REPAIR: { CONTINUE: continueRepair },
   PROCESS_INSTANCE_SUSPENSION: {
     SUSPEND: suspendInstance,

@@ -1,6 +1,11 @@
 /** Send task with `zeebe:publishMessage`: publishes its message and goes on. With a task definition it is a job task. */
 import type { MessagePublication, PublishMessageTask } from '@grevy/bpmn';
-import { evaluateMessage, publishMessage, type Message } from '../behaviours/messages/message-publication.js';
+import {
+  afterPublication,
+  evaluateMessage,
+  publishMessage,
+  type Message,
+} from '../behaviours/messages/message-publication.js';
 import type { ElementProcessor } from './element.js';
 
 export const sendTask: ElementProcessor<
@@ -9,5 +14,5 @@ export const sendTask: ElementProcessor<
 > = {
   evaluate: (context) => evaluateMessage(context, context.element.publication),
   beforeActivated: publishMessage,
-  afterActivated: () => 'complete',
+  afterActivated: afterPublication,
 };

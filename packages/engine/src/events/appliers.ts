@@ -329,7 +329,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     DECLARATIONS_KEPT: [declarationsKept],
     INPUTS_DROPPED: [inputsDropped],
   },
-  PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified] },
+  PROCESS_INSTANCE_MODIFICATION: { MODIFIED: [processInstanceModified], CHECKED: [noChange] },
   RUNTIME_INSTRUCTION: { INTERRUPTED: [instanceInterrupted] },
   PROCESS_EVENT: { TRIGGERING: [triggering], TRIGGERED: [triggered] },
   MESSAGE: { PUBLISHED: [messagePublished], EXPIRED: [messageExpired] },
@@ -339,6 +339,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     FLUSHED: [noChange],
     SUBSCRIPTION_SKIPPED: [subscriptionSkipped],
     DEQUEUED: [messageDequeued],
+    CONFIRMED: [noChange],
   },
   CATCH_UP: {
     JOINED: [catchUpJoined],

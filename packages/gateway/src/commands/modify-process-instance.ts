@@ -1,6 +1,15 @@
 /** Activates and terminates elements of a running process instance, and moves its tokens. */
-import { type JsonDocument, type Key, NO_KEY, perResource, VALUE_TYPES, type ValueOf } from '@grevy/protocol';
+import {
+  type InputOf,
+  type JsonDocument,
+  type Key,
+  NO_KEY,
+  perResource,
+  VALUE_TYPES,
+  type ValueOf,
+} from '@grevy/protocol';
 import type { Referenced, UnaryCommand } from '../command.js';
+import { UpgradeNotFinishedError } from '../errors.js';
 import type { GivenKey } from '../given-key.js';
 import { PlaceholderKeys } from '../routing/placeholder-keys.js';
 import { parseNewVariables } from '../variables.js';
@@ -12,6 +21,8 @@ export interface ModifyProcessInstance extends Referenced {
   readonly moveInstructions: readonly MoveInstruction[];
   /** The newest element instance that the caller has seen. The request is rejected if it would move a newer one. */
   readonly maxSourceKey?: Key | undefined;
+  /** If this list is given, a move is rejected for each conflict of tokens whose ID is not in it (spec 30 §9.2). */
+  readonly acceptedConflictIds?: readonly string[];
 }
 
 export interface ActivateInstruction {
@@ -46,47 +57,70 @@ interface VariableInstruction {
   readonly scopeId: string;
 }
 
+export type ModificationCommand = UnaryCommand<
+  ModifyProcessInstance,
+  ValueOf<'PROCESS_INSTANCE_MODIFICATION'>
+>;
+
 /**
  * Modifies a process instance. In the result, moves and terminations by element id are resolved into activations and terminations
  * by key.
  */
-export const modifyProcessInstance: UnaryCommand<
-  ModifyProcessInstance,
-  ValueOf<'PROCESS_INSTANCE_MODIFICATION'>
-> = {
-  permission: perResource('PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, settings }) => {
-    const parse: ParseVariables = (text) => parseNewVariables(text, caller.access, settings);
-    const keys = new PlaceholderKeys();
-    const activateInstructions = request.activateInstructions.map((each) => activationOf(each, keys, parse));
-    const terminateInstructions = request.terminateInstructions.map((each) => terminationOf(each, keys));
-    const moveInstructions = request.moveInstructions.map((each) => moveOf(each, keys, parse));
-    const modified = commands.sendByKey(
-      {
-        valueType: 'PROCESS_INSTANCE_MODIFICATION',
-        intent: 'MODIFY',
-        operationReference: request.operationReference,
-        valueFor: (processInstanceKey) =>
-          VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
-            processInstanceKey,
-            activateInstructions,
-            terminateInstructions,
-            moveInstructions,
-            maxSourceKey: request.maxSourceKey ?? NO_KEY,
-          }),
-        unknownKey: (key) =>
-          `Expected to modify process instance but no process instance found with key '${key}'`,
-      },
-      request.processInstanceKey,
-      caller,
-    );
-    try {
-      return (await modified).value;
-    } catch (error) {
-      throw keys.named(error);
-    }
-  },
-};
+export const modifyProcessInstance: ModificationCommand = modificationCommand('MODIFY');
+
+/** A dry run: it reports the conflicts of tokens, fails for any other reason as the modification would, and changes nothing. */
+export const checkModification: ModificationCommand = modificationCommand('CHECK');
+
+function modificationCommand(intent: 'MODIFY' | 'CHECK'): ModificationCommand {
+  return {
+    permission: perResource('PROCESS_DEFINITION.MODIFY_PROCESS_INSTANCE'),
+    execute: async (request, caller, { commands, settings }) => {
+      const parse: ParseVariables = (text) => parseNewVariables(text, caller.access, settings);
+      const keys = new PlaceholderKeys();
+      const activateInstructions = request.activateInstructions.map((each) =>
+        activationOf(each, keys, parse),
+      );
+      const terminateInstructions = request.terminateInstructions.map((each) => terminationOf(each, keys));
+      const moveInstructions = request.moveInstructions.map((each) => moveOf(each, keys, parse));
+      const send = (options: Partial<InputOf<'PROCESS_INSTANCE_MODIFICATION'>>) =>
+        commands.sendByKey(
+          {
+            valueType: 'PROCESS_INSTANCE_MODIFICATION',
+            intent,
+            operationReference: request.operationReference,
+            valueFor: (processInstanceKey) =>
+              VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
+                processInstanceKey,
+                activateInstructions,
+                terminateInstructions,
+                moveInstructions,
+                maxSourceKey: request.maxSourceKey ?? NO_KEY,
+                ...options,
+              }),
+            unknownKey: (key) =>
+              `Expected to modify process instance but no process instance found with key '${key}'`,
+          },
+          request.processInstanceKey,
+          caller,
+        );
+      // Below feature level 14, no command can ask for the check. A move must still work during the upgrade, as it did before it.
+      const sendDuringUpgrade = (error: unknown) => {
+        if (intent === 'MODIFY' && error instanceof UpgradeNotFinishedError) return send({});
+        throw error;
+      };
+      const { acceptedConflictIds } = request;
+      try {
+        const response =
+          acceptedConflictIds === undefined || moveInstructions.length === 0
+            ? send({})
+            : send({ rejectsConflicts: true, acceptedConflictIds }).catch(sendDuringUpgrade);
+        return (await response).value;
+      } catch (error) {
+        throw keys.named(error);
+      }
+    },
+  };
+}
 
 type ParseVariables = (text: string) => JsonDocument;
 

@@ -14,7 +14,7 @@ import { ActionDialog } from './action-dialog.js';
 import { canStart } from './move-tokens.js';
 import { useBatch } from './use-batch.js';
 
-const PATH = '/process-instances/modification';
+const PATH = '/grevy/process-instances/modification';
 
 export function MoveInstances({ scope, selection }: { scope: ProcessScope; selection: Selection }) {
   const ownId = scope.processDefinitionId;
@@ -91,6 +91,10 @@ export function MoveInstances({ scope, selection }: { scope: ProcessScope; selec
               onChange={setToId}
             />
           </label>
+          <p class="soft">
+            An instance in which the move would repeat, skip or strand work stays as it is. The batch
+            operation lists it with its conflicts, which you can accept on the instance's page.
+          </p>
           <SameAs call={callText('POST', PATH, jsonOf(body, 2))} />
         </>
       )}

@@ -1,7 +1,8 @@
 /** Ends an element of an instance and starts another in its place. */
-import type { ElementInstance, ModificationResult, SearchPage } from '@grevy/api';
+import type { ElementInstance, ModificationDryRun, ModificationResult, SearchPage } from '@grevy/api';
 import { useState } from 'preact/hooks';
 import type { Model } from '../diagram/model.js';
+import { Checkbox } from '../parts/checkbox.js';
 import { SameAs } from '../parts/copy.js';
 import { SelectField } from '../parts/select.js';
 import { jsonOf } from '../server/json-text.js';
@@ -61,23 +62,34 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
   );
   const all = value?.elementId === from ? value : undefined;
   const tokens = counted(all?.count ?? source?.count ?? 1, 'token');
-  const path = `/process-instances/${processInstanceKey}/modification`;
+  const path = `/grevy/process-instances/${processInstanceKey}/modification`;
   const sourceElementInstruction = isAll
     ? { sourceType: 'byId', sourceElementId: from }
     : { sourceType: 'byKey', sourceElementInstanceKey: from };
-  const body = { moveInstructions: [{ sourceElementInstruction, targetElementId: to }] };
+  const move = { moveInstructions: [{ sourceElementInstruction, targetElementId: to }] };
+  const check = useQuery(
+    source && target && jsonOf(move),
+    (signal) => post<ModificationDryRun>(`${path}-dry-run`, move, signal),
+    never,
+  );
+  const conflicts = check.value?.conflicts ?? [];
+  const [tickedIds, setTickedIds] = useState<readonly string[]>([]);
+  const acceptedConflictIds = conflicts.map(({ id }) => id).filter((id) => tickedIds.includes(id));
+  const body = { ...move, ...(acceptedConflictIds.length > 0 && { acceptedConflictIds }) };
+  // A dry run that fails does not block the move, because the engine checks the move itself.
+  const isChecked = check.value !== undefined || check.rejection !== undefined;
+  const isAccepted = isChecked && acceptedConflictIds.length === conflicts.length;
   return (
     <ActionDialog
       title="Move tokens"
       effect={`Cancels ${source?.elementName ?? '…'} and starts ${target?.name ?? '…'}.`}
       action={`Move ${tokens}`}
-      isReady={source !== undefined && target !== undefined && (!isAll || all !== undefined)}
+      isReady={source !== undefined && target !== undefined && (!isAll || all !== undefined) && isAccepted}
       send={async () => ({
         text: `Moving ${tokens}`,
         held: async () => {
-          // Uses Grevy's own endpoint, because the standard one does not report whether a token was actually moved.
           const { activatedElements } = await post<ModificationResult>(
-            `/grevy${path}${all === undefined ? '' : `?maxSourceKey=${all.maxKey}`}`,
+            `${path}${all === undefined ? '' : `?maxSourceKey=${all.maxKey}`}`,
             body,
           );
           if (activatedElements === 0) return { text: 'Nothing was moved. The element is no longer active.' };
@@ -98,8 +110,31 @@ export function MoveTokens({ processInstanceKey, running, model, fromId, toId }:
         onChange={setTo}
       />
       {rejection !== undefined && <p class="red">{formatRejection(rejection)}</p>}
+      {conflicts.length > 0 && (
+        <div class="error-box move-conflicts" role="group" aria-label="Conflicts">
+          {conflicts.map(({ id, message }) => (
+            <div key={id}>
+              <p>{message}</p>
+              <Checkbox
+                isChecked={tickedIds.includes(id)}
+                onChange={(isTicked) =>
+                  setTickedIds(isTicked ? [...tickedIds, id] : tickedIds.filter((each) => each !== id))
+                }
+              >
+                Move in spite of {id}
+              </Checkbox>
+            </div>
+          ))}
+        </div>
+      )}
       <SameAs
-        command={commandLine('move', processInstanceKey, from, to)}
+        command={commandLine(
+          'move',
+          processInstanceKey,
+          from,
+          to,
+          ...acceptedConflictIds.flatMap((id) => ['--accept', id]),
+        )}
         call={callText('POST', path, jsonOf(body, 2))}
       />
     </ActionDialog>

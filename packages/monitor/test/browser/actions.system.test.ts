@@ -106,6 +106,15 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await drag(page, 'check-stock', 'pack');
       const dialog = page.getByRole('dialog', { name: 'Move tokens' });
       await dialog.getByText('Cancels Check stock and starts Pick and pack.').waitFor();
+      // Each move leads into one of three parallel branches.
+      const acceptConflicts = async () => {
+        await dialog.getByText(/^The join 'join' would wait for ever.*'reserve'/).waitFor();
+        for (const branch of ['payment', 'reserve']) {
+          expect(await dialog.getByRole('button', { name: 'Move 1 token' }).isDisabled()).toBe(true);
+          await dialog.getByLabel(`Move in spite of stuck-join:join:${branch}`).check();
+        }
+      };
+      await acceptConflicts();
       await dialog.getByRole('button', { name: 'Move 1 token' }).click();
       await page.getByRole('button', { name: 'Undo' }).click();
       await page.getByText('Undone. Nothing was changed.').waitFor();
@@ -114,8 +123,9 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
       await unfold(page, 'Actions');
       await page.getByRole('button', { name: 'Move tokens…' }).click();
       await dialog.getByLabel(/^To/).selectOption('Notify customer');
+      await acceptConflicts();
       await dialog.getByText('Show CLI command and API request').click();
-      await dialog.getByText(/^grevy move \d+ \d+ notify$/).waitFor();
+      await dialog.getByText(/^grevy move \d+ \d+ notify( --accept stuck-join:join:\w+){2}$/).waitFor();
       await dialog.getByRole('button', { name: 'Move 1 token' }).click();
       await page.getByText('Moved to Notify customer.').waitFor();
       await page.getByText('No worker is polling for ‘send-mail’').waitFor();

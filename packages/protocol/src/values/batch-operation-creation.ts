@@ -79,6 +79,7 @@ export const batchOperationCreation = object((field) => ({
   recreatedJobIds: field.identifiers(STORED_ONLY_SINCE_1_1),
   replacedFormIds: field.identifiers(STORED_ONLY_SINCE_1_4),
   updatedTaskIds: field.identifiers(STORED_ONLY_SINCE_1_5),
+  /** These two fields also apply to moves. */
   rejectsConflicts: field.boolean(false, STORED_ONLY_SINCE_2_0),
   acceptedConflictIds: field.identifiers(STORED_ONLY_SINCE_2_0),
 }));

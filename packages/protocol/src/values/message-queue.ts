@@ -3,6 +3,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
+import { STORED_ONLY_SINCE_2_1 } from '../schema/since.js';
 import { message } from './message.js';
 
 const QUEUED_VALUES = { MESSAGE: message } as const;
@@ -23,6 +24,8 @@ export const messageQueue = object((field) => ({
   /** The subscription that blocks the message, because it is still correlating the earlier message `earlierMessageKey`. */
   subscriptionKey: field.key(NO_KEY),
   earlierMessageKey: field.key(NO_KEY),
+  /** In CONFIRM, the element instance that waits for the delivery of its message. */
+  senderKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_1),
 }));
 export type MessageQueueValue = Infer<typeof messageQueue>;
 
@@ -46,4 +49,7 @@ export const messageQueueIntents = {
    */
   SUBSCRIPTION_SKIPPED: event(5),
   DEQUEUED: event(6),
+  /** Tells the partition of a waiting sender that its message was delivered or rejected, so that the sender goes on. */
+  CONFIRM: command(7, STORED_ONLY_SINCE_2_1),
+  CONFIRMED: event(8, STORED_ONLY_SINCE_2_1),
 } as const;

@@ -1,10 +1,16 @@
 /** MESSAGE (spec 03 §8.20): a published message. */
 import { DEFAULT_TENANT_ID } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
+import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_10, STORED_ONLY_SINCE_1_1, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import {
+  SINCE_8_10,
+  STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_2_1,
+  STORED_ONLY_SINCE_8_10,
+} from '../schema/since.js';
 import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
 
 export const message = object((field) => ({
@@ -27,6 +33,8 @@ export const message = object((field) => ({
   inbound: field.object(inboundEvent, NO_INBOUND_EVENT, STORED_ONLY_SINCE_8_10),
   /** The user who published a buffered message. If the message starts an instance later, this user counts as its starter. */
   publishedBy: field.identifier('', STORED_ONLY_SINCE_1_1),
+  /** The element instance that has published the message, if it waits for the delivery (ADR 106). */
+  senderKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_1),
 }));
 export type MessageValue = Infer<typeof message>;
 

@@ -135,21 +135,27 @@ export const TOKEN_CONFLICTS = [
   'LOST_COMPENSATION',
   'NEW_COMPENSATION',
   'MOVED_COMPENSATION',
+  'REPEATED_EVENT',
+  'REPEATED_LISTENER',
+  'SKIPPED_LISTENER',
+  'MOVING_TOKEN',
 ] as const;
 
-/** Reports a conflict between an instance's tokens and the new definition. All element IDs refer to the new definition. */
+/** Reports a conflict that a migration or a move causes. In a migration, element IDs refer to the new definition. */
 export const tokenConflict = object((field) => ({
   kind: field.enumeration(TOKEN_CONFLICTS),
   /**
    * The element that the conflict concerns. Depending on `kind`, it is a join that can never fire, the position of one of two
-   * tokens that will never be joined, a step that would be repeated or skipped, a process that is too large to check, or a
-   * completed activity that would not be compensated.
+   * tokens that will never be joined, a step that would be repeated or skipped, a process that is too large to check, a
+   * completed activity that would not be compensated, an event that would fire again, the element of a listener, or the scope of
+   * a token that is between two elements.
    */
   elementId: field.identifier(''),
   /**
    * For a join that can never fire: the last element of the branch that will get no token. For two tokens that will never be
    * joined: the element that has the second token. For a lost compensation: its boundary event in the old definition. For a new
-   * one: its handler. For a moved one: the throw event that would miss it.
+   * one: its handler. For a moved one: the throw event that would miss it. For a step that has moved into or out of a called
+   * process: the call activity. For a repeated event: its ID in the old definition. For a listener: its job type.
    */
   otherElementId: field.identifier(''),
   /**
@@ -163,7 +169,7 @@ export const tokenConflict = object((field) => ({
    */
   activateIds: field.identifiers(),
   terminateIds: field.identifiers(),
-  /** For a lost compensation: the boundary event that has probably replaced the old one, if there is such an event. */
+  /** For a lost compensation or a repeated event: the event to which the old one can probably be mapped, if there is one. */
   suggestedElementId: field.identifier('', STORED_ONLY_SINCE_2_0),
 }));
 export type TokenConflictValue = Infer<typeof tokenConflict>;

@@ -3,9 +3,10 @@ import { DEFAULT_TENANT_JSON } from '../enums.js';
 import { EMPTY_DOCUMENT } from '../json-text.js';
 import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
-import { banningCommand, event } from '../schema/intents.js';
+import { banningCommand, command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_9, STORED_ONLY_SINCE_2_0 } from '../schema/since.js';
+import { SINCE_8_9, STORED_ONLY_SINCE_2_0, STORED_ONLY_SINCE_2_1 } from '../schema/since.js';
+import { tokenConflict } from './process-instance-migration.js';
 
 /** An element instance to terminate, or all active instances of an element (spec 30 §9). */
 export const terminateInstruction = object((field) => ({
@@ -61,6 +62,12 @@ export const processInstanceModification = object(
     moveInstructions: field.listOf(moveInstruction, SINCE_8_9),
     /** If this key is set, the command is rejected rather than move an element instance with a higher key, which is newer. */
     maxSourceKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_0),
+    /** Grevy's own option: a conflict of tokens rejects the command, unless `acceptedConflictIds` names it (spec 30 §9.2). */
+    rejectsConflicts: field.boolean(false, STORED_ONLY_SINCE_2_1),
+    acceptedConflictIds: field.identifiers(STORED_ONLY_SINCE_2_1),
+    /** The conflicts that the command would cause, and the number of tokens that it would move. Both are only set in CHECKED. */
+    tokenConflicts: field.listOf(tokenConflict, STORED_ONLY_SINCE_2_1),
+    movedTokens: field.int(0, STORED_ONLY_SINCE_2_1),
   }),
   { tenantId: DEFAULT_TENANT_JSON },
 );
@@ -68,4 +75,7 @@ export const processInstanceModification = object(
 export const processInstanceModificationIntents = {
   MODIFY: banningCommand(0),
   MODIFIED: event(1),
+  /** Grevy's own command: a dry run of the modification. CHECKED has its findings, and none of its instructions. */
+  CHECK: command(100, STORED_ONLY_SINCE_2_1),
+  CHECKED: event(101, STORED_ONLY_SINCE_2_1),
 } as const;

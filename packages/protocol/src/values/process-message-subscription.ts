@@ -8,11 +8,13 @@ import {
   type Since,
   SINCE_8_10,
   STORED_ONLY_SINCE_1_1,
+  STORED_ONLY_SINCE_2_1,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY,
 } from '../schema/since.js';
 
 const UNCOUNTED_SINCE_1_1: Since = { ...STORED_ONLY_SINCE_1_1, isUncounted: true };
+const UNCOUNTED_SINCE_2_1: Since = { ...STORED_ONLY_SINCE_2_1, isUncounted: true };
 
 export const processMessageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -39,6 +41,8 @@ export const processMessageSubscription = object((field) => ({
   fingerprint: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** In CORRELATE and REOPEN, the time at which a buffered message was published (ADR 106). */
   publishedMs: field.long(0, UNCOUNTED_SINCE_1_1),
+  /** In CORRELATE, the element instance that has published the message and waits for its delivery (ADR 106). */
+  senderKey: field.key(NO_KEY, UNCOUNTED_SINCE_2_1),
 }));
 
 export const processMessageSubscriptionIntents = {

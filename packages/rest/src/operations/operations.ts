@@ -30,6 +30,7 @@ import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
 import { RUNNING_VERSION_OPERATIONS } from './grevy/running-versions.js';
 import { MIGRATION_OPERATIONS } from './grevy/migration.js';
+import { MODIFICATION_OPERATIONS } from './grevy/modification.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { DOCUMENT_ADMINISTRATION_OPERATIONS } from './grevy/documents.js';
 import { ERASURE_OPERATIONS } from './grevy/erasure.js';
@@ -106,6 +107,7 @@ const SINGLE: readonly Operation[] = [
   ...PEOPLE_OPERATIONS,
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
+  ...MODIFICATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
   ...SCHEDULE_OPERATIONS,
   NEXT_STEP_OPERATION,

@@ -135,7 +135,7 @@ async function check(key: string, request: Request, call: Call): Promise<Outcome
     const changes = await call.send(checkMigration, migrationRequestOf(key, request));
     const fingerprints = [{ processInstanceKey: key, fingerprint: changes.fingerprint }];
     const rejections = rejectionsFor(
-      conflictRejectionOf(key, changes.tokenConflicts, request.acceptedConflictIds),
+      conflictRejectionOf('migrate', key, changes.tokenConflicts, request.acceptedConflictIds),
     );
     return { rejections, fingerprints, ...migrationResultOf(key, changes, call) };
   } catch (error) {

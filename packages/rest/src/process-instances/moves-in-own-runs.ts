@@ -3,26 +3,27 @@
  * instances, each token stays in the one that it is in.
  */
 import { RejectionError } from '@grevy/gateway';
-import {
-  modifyProcessInstance,
-  type ModifyProcessInstance,
-  type MoveInstruction,
+import type {
+  ModificationCommand,
+  ModifyProcessInstance,
+  MoveInstruction,
 } from '@grevy/gateway/commands/modify-process-instance';
 import type { ValueOf } from '@grevy/protocol';
 import { errorReasonOf } from '@grevy/protocol/error-reason';
 import type { Call } from '../call.js';
 
 /**
- * Sends a process instance modification. The engine rejects a move if the target's scope has several active instances. The
+ * Sends a modification or its dry run. The engine rejects a move if the target's scope has several active instances. The
  * modification is then sent again, with each scope inferred from the moved token's source element. Inferring scopes in the first
  * attempt would keep a token from entering an existing sub-process instance.
  */
 export async function modifyInOwnRuns(
   call: Call,
+  command: ModificationCommand,
   request: ModifyProcessInstance,
 ): Promise<ValueOf<'PROCESS_INSTANCE_MODIFICATION'>> {
   try {
-    return await call.send(modifyProcessInstance, request);
+    return await call.send(command, request);
   } catch (error) {
     const isAmbiguous =
       error instanceof RejectionError && errorReasonOf(error.reason)?.kind === 'AMBIGUOUS_SCOPE';
@@ -30,7 +31,7 @@ export async function modifyInOwnRuns(
     const moveInstructions = request.moveInstructions.map((move) =>
       hasChosenScope(move) ? move : { ...move, inferAncestorScopeFromSourceHierarchy: true },
     );
-    return call.send(modifyProcessInstance, { ...request, moveInstructions });
+    return call.send(command, { ...request, moveInstructions });
   }
 }
 

@@ -51,6 +51,11 @@ export class AcceptedConflicts {
   }
 }
 
+/** Returns the IDs that a repeated flag names. Each of its values may be a comma-separated list. */
+export function idsOf(flags: readonly string[]): readonly string[] {
+  return flags.flatMap((each) => each.split(',')).map((id) => id.trim());
+}
+
 function idsIn(findings: Findings): ReadonlySet<string> {
   return new Set(conflictsOf(findings).map(({ id }) => id));
 }

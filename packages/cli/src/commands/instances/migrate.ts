@@ -18,7 +18,7 @@ import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatText } from '../../terminal/format-text.js';
 import { isInt64 } from '../../terminal/key-argument.js';
 import { printResult } from '../../terminal/output.js';
-import { AcceptedConflicts } from './accepted-conflicts.js';
+import { AcceptedConflicts, idsOf } from './accepted-conflicts.js';
 import { runBatchOperation, type BatchOptions } from './batch-operation.js';
 import { selectInstances } from './instance-selection.js';
 import { INSTANCE_COLUMNS } from './instances.js';
@@ -185,10 +185,6 @@ export async function migrate(
     },
     options,
   );
-}
-
-function idsOf(flags: readonly string[]): readonly string[] {
-  return flags.flatMap((each) => each.split(',')).map((id) => id.trim());
 }
 
 /** Returns only the remedy fields that the user has requested. */

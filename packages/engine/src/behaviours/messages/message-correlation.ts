@@ -2,7 +2,7 @@
  * Brings messages and the subscriptions of waiting elements together, on the partition of their correlation key
  * (spec 12 §12.2.2, §12.3.3).
  */
-import { type Key, type MessageValue, partitionOfKey } from '@grevy/protocol';
+import { type Key, type MessageValue, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { invariant } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { MessageSubscription } from '../../state/message-subscriptions.js';
@@ -33,8 +33,12 @@ function correlateOffer(
   return correlating;
 }
 
-export function sendToElement(processing: Processing, correlating: MessageSubscription['value']): void {
-  send(processing, correlateCommand(correlating, processing.state));
+export function sendToElement(
+  processing: Processing,
+  correlating: MessageSubscription['value'],
+  senderKey: Key = NO_KEY,
+): void {
+  send(processing, correlateCommand(correlating, processing.state, senderKey));
 }
 
 /** Gives the subscription the oldest buffered message that its process has not got yet; returns whether there was one. */

@@ -1,6 +1,13 @@
 /** Gives a message that has just been published to the elements that wait for it, and starts processes (spec 12 §12.2.2). */
 import { businessIdViolation } from '@grevy/bpmn';
-import type { Key, MessageCorrelationValue, MessageValue, PermissionOn } from '@grevy/protocol';
+import {
+  type Key,
+  type MessageCorrelationValue,
+  type MessageValue,
+  NO_KEY,
+  partitionOfKey,
+  type PermissionOn,
+} from '@grevy/protocol';
 import type { Processing } from '../../kernel/processing.js';
 import { Rejection } from '../../kernel/rejection.js';
 import { addressOf } from '../../state/buffered-message.js';
@@ -11,6 +18,7 @@ import { endCorrelation, endCorrelationIfUnanswered } from './awaited-correlatio
 import { isMessageFor, outdatedEventRejection } from './inbound-events.js';
 import { correlate, sendToElement } from './message-correlation.js';
 import { canStartNow, startByMessage } from './message-start-events.js';
+import { confirmToSender } from './waiting-senders.js';
 
 export interface Receivers {
   readonly waiting: readonly MessageSubscription[];
@@ -69,7 +77,15 @@ export function deliverMessage(
         value: { ...message, publishedBy: startedBy },
       }) ?? [],
   );
-  for (const subscription of correlating) sendToElement(processing, subscription);
+  // The last receiver on the partition of a remote sender releases that sender, so that no receiver there gets the message too late.
+  const { senderKey } = message;
+  const isRemote = senderKey !== NO_KEY && partitionOfKey(senderKey) !== processing.state.partitionId;
+  const releasing = correlating.findLast(
+    ({ processInstanceKey }) => isRemote && partitionOfKey(processInstanceKey) === partitionOfKey(senderKey),
+  );
+  for (const subscription of correlating)
+    sendToElement(processing, subscription, subscription === releasing ? senderKey : NO_KEY);
+  confirmToSender(processing, message, messageKey);
   if (message.timeToLive <= 0) processing.event('MESSAGE', 'EXPIRED', messageKey, message);
   return started;
 }

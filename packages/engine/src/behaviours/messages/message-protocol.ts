@@ -142,9 +142,14 @@ export function closedAcknowledgement(subscription: MessageSide, ownPartitionId:
 }
 
 /** Builds the command that delivers a subscription's message to its element. */
-export function correlateCommand(subscription: MessageSide, state: EngineState): AnyProtocolCommand {
+export function correlateCommand(
+  subscription: MessageSide,
+  state: EngineState,
+  senderKey: Key = NO_KEY,
+): AnyProtocolCommand {
   const buffered = state.messages.table.get(subscription.messageKey);
   return toProcessInstance(state.partitionId, 'CORRELATE', {
+    senderKey,
     publishedMs: buffered === undefined ? 0 : publishedMsOf(buffered.value),
     processInstanceKey: subscription.processInstanceKey,
     elementInstanceKey: subscription.elementInstanceKey,

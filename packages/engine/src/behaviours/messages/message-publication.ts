@@ -10,6 +10,7 @@ import { MAX_PUBLISHED_MESSAGE_SHARE, MAX_TIME_TO_LIVE_MS } from '../../limits.j
 import { localDocument } from '../../state/variable-scopes.js';
 import { evaluateString, evaluateTo } from '../variables/expressions.js';
 import { evaluateIdentifier } from './message-subscriptions.js';
+import { waitsForDelivery } from './waiting-senders.js';
 
 export type Message = ValueOf<'MESSAGE'>;
 
@@ -88,7 +89,8 @@ function sizeFailure({ processing, element }: ElementContext, message: Message):
  * Publishes a message on the partition of its correlation key. The outbox delivers it exactly once to another partition (ADR
  * 106).
  */
-export function publishMessage({ processing, value }: ElementContext, message: Message): void {
+export function publishMessage(context: ElementContext, message: Message): void {
+  const { processing, key, value } = context;
   const { environment, chain, state } = processing;
   chain.publishesMessages = true;
   chain.loops?.starts(
@@ -96,9 +98,10 @@ export function publishMessage({ processing, value }: ElementContext, message: M
     state.messageStartEventSubscriptions.ofMessage(message.tenantId, message.name),
     state,
   );
+  const published = waitsForDelivery(context, message) ? { ...message, senderKey: key } : message;
   const partitionId = subscriptionPartition(message.correlationKey, environment.partitionCount);
   if (partitionId === environment.partitionId) {
-    processing.followUp('MESSAGE', 'PUBLISH', NO_KEY, message);
+    processing.followUp('MESSAGE', 'PUBLISH', NO_KEY, published);
     return;
   }
   processing.afterCommit({
@@ -108,8 +111,13 @@ export function publishMessage({ processing, value }: ElementContext, message: M
       valueType: 'MESSAGE',
       intent: 'PUBLISH',
       key: NO_KEY,
-      value: message,
+      value: published,
       authorizedTenants: DEFAULT_AUTHORIZED_TENANTS,
     },
   });
+}
+
+/** Says how the element goes on after it has published its message. */
+export function afterPublication(context: ElementContext, message: Message): 'wait' | 'complete' {
+  return waitsForDelivery(context, message) ? 'wait' : 'complete';
 }

@@ -106,6 +106,7 @@ function subscriptionOf(
     businessId: state.businessIdOf(value.processInstanceKey),
     fingerprint: fingerprintOf(state, value.processDefinitionKey, event.id),
     publishedMs: 0,
+    senderKey: NO_KEY,
   };
 }
 

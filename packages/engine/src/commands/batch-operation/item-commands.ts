@@ -103,7 +103,7 @@ function migration(key: Key, plan: BatchOperationCreationValue): ItemCommand {
 function modification(
   state: EngineState,
   key: Key,
-  { moveInstructions }: BatchOperationCreationValue,
+  { moveInstructions, rejectsConflicts, acceptedConflictIds }: BatchOperationCreationValue,
 ): ItemCommand {
   const value = VALUE_TYPES.PROCESS_INSTANCE_MODIFICATION.value.create({
     processInstanceKey: key,
@@ -113,6 +113,7 @@ function modification(
         inferAncestorScopeFromSourceHierarchy: hasSeveralRunsAround(state, key, move.targetElementId),
       }),
     ),
+    ...(state.featureLevel.has('GREVY_2_1') && { rejectsConflicts, acceptedConflictIds }),
   });
   return {
     command: { valueType: 'PROCESS_INSTANCE_MODIFICATION', intent: 'MODIFY', key, value },

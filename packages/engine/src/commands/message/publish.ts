@@ -2,6 +2,7 @@
  * MESSAGE PUBLISH: a client publishes a message (spec 12 §12.2.2). It is given to elements that wait for it, starts
  * processes, and stays buffered while its time to live lasts.
  */
+import { type MessageValue, NO_KEY } from '@grevy/protocol';
 import { publisherOf } from '../../behaviours/user-tasks/actors.js';
 import { isRepetitionOf } from '../../behaviours/messages/inbound-events.js';
 import {
@@ -10,27 +11,22 @@ import {
   receiversOf,
 } from '../../behaviours/messages/message-delivery.js';
 import { deliveredCopiesOf, enqueueMessage, mustBeQueued } from '../../behaviours/messages/message-queue.js';
+import { confirmToSender } from '../../behaviours/messages/waiting-senders.js';
 import { BatchSizeExceededError } from '../../kernel/errors.js';
+import type { Processing } from '../../kernel/processing.js';
+import { Rejection } from '../../kernel/rejection.js';
 import type { CommandHandler } from '../handler.js';
 
 export const publishMessage: CommandHandler<'MESSAGE'> = {
   process(processing, { value, timestamp }) {
-    const rejection = publicationRejection(processing, value);
-    if (rejection !== undefined) return processing.rejectWith(rejection);
-    if (
-      value.messageId !== '' &&
-      processing.state.messages.hasId(value, (earlier) => isRepetitionOf(earlier, value))
-    ) {
-      processing.rejectAndRespond(
-        'ALREADY_EXISTS',
-        `Expected to publish a new message with id '${value.messageId}', ` +
-          `but a message with that id was already published`,
-      );
-      return;
+    const rejection = publicationRejection(processing, value) ?? duplicateRejection(processing, value);
+    if (rejection !== undefined) {
+      processing.rejectWith(rejection);
+      return confirmToSender(processing, value);
     }
     const message = { ...value, deadline: timestamp + value.timeToLive };
     const publishedBy = value.timeToLive > 0 ? publisherOf(processing, value) : '';
-    const key = processing.newEvent('MESSAGE', 'PUBLISHED', { ...message, publishedBy });
+    const key = processing.newEvent('MESSAGE', 'PUBLISHED', { ...message, publishedBy, senderKey: NO_KEY });
     processing.respond('MESSAGE', 'PUBLISHED', key, message);
     const receivers = receiversOf(processing, message);
     if (mustBeQueued(processing, message)) enqueueMessage(processing, key, message, receivers);
@@ -48,4 +44,23 @@ export const publishMessage: CommandHandler<'MESSAGE'> = {
     publishMessage.process(processing, command);
     return true;
   },
+
+  onTooLarge(processing, { value }) {
+    if (value.senderKey === NO_KEY) return false;
+    processing.reject('EXCEEDED_BATCH_RECORD_SIZE', '');
+    confirmToSender(processing, value);
+    return true;
+  },
 };
+
+function duplicateRejection({ state }: Processing, message: MessageValue): Rejection | undefined {
+  if (
+    message.messageId === '' ||
+    !state.messages.hasId(message, (earlier) => isRepetitionOf(earlier, message))
+  )
+    return undefined;
+  return new Rejection(
+    'ALREADY_EXISTS',
+    `Expected to publish a new message with id '${message.messageId}', but a message with that id was already published`,
+  );
+}

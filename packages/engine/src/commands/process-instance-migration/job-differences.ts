@@ -132,7 +132,7 @@ interface RunningListener {
   readonly position: number;
 }
 
-function runningListener(
+export function runningListener(
   { jobKind, jobListenerEventType: type }: JobValue,
   { instance, source, target }: MappedInstance,
   { processing: { state } }: ElementContext,

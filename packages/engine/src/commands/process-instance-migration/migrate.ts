@@ -58,6 +58,7 @@ function planWithReport(
   if (plan instanceof Rejection) return plan;
   const report = withReport(value, plan);
   const reason = conflictRejectionOf(
+    'migrate',
     keyToText(subject.instance.key),
     report.tokenConflicts,
     value.acceptedConflictIds,

@@ -7,7 +7,8 @@ import { OMITTED } from './declared-properties.js';
 import type { ElementPlan } from './element-plan.js';
 import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
-import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js';
+import { tooLarge } from './token-conflicts/scope-conflicts.js';
+import { tokenConflictsOf } from './token-conflicts/token-conflicts.js';
 
 /** Matches texts that look like credentials. They are withheld from reports, which may end up in the logs of build pipelines. */
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
@@ -25,7 +26,7 @@ export function withReport(
   const properties = value.reportsKeptProperties ? distinct(all.map(reported)) : [];
   const conflicts =
     value.reportsTokenConflicts || value.rejectsConflicts ? tokenConflictsOf(migration, elements) : undefined;
-  const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration)] : [];
+  const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration.target)] : [];
   return {
     ...value,
     keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),

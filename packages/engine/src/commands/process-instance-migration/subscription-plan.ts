@@ -150,7 +150,7 @@ function eventsToOpen(
  * Whether the element has already subscribed to its events. Most elements subscribe at the end of their activation, but a process
  * or sub-process does so when its start event completes.
  */
-function waitsForEvents({ processing }: Migration, instance: ElementInstance): boolean {
+export function waitsForEvents({ processing }: Migration, instance: ElementInstance): boolean {
   if (!isActive(instance)) return false;
   const [firstChild] = processing.state.childrenOf(instance.key);
   return firstChild?.value.bpmnElementType !== 'START_EVENT';

@@ -14,24 +14,17 @@ import {
   type RecordOf,
   type ValueOf,
 } from '@grevy/protocol';
-import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { messageOf } from '@grevy/protocol/message-of';
+import { conflictRejectionOf } from '@grevy/protocol/migration-conflicts';
 import { activatedElement } from '../../behaviours/tokens/activatable-elements.js';
-import {
-  activateInScopes,
-  AmbiguousScopeError,
-  InactiveScopeError,
-  MultiInstanceScopeError,
-  ScopeSubscriptionError,
-  waitsForListeners,
-} from '../../behaviours/tokens/element-activation.js';
+import { activateInScopes, waitsForListeners } from '../../behaviours/tokens/element-activation.js';
 import { fireInclusiveJoins } from '../../behaviours/tokens/inclusive-join.js';
 import { isInterruptedByInstruction } from '../../behaviours/instances/runtime-instructions.js';
 import type { ElementContext } from '../../elements/element.js';
 import { ELEMENTS } from '../../elements/registry.js';
 import { dryRun } from '../../kernel/dry-run.js';
 import type { Processing } from '../../kernel/processing.js';
-import { notFound } from '../../kernel/rejection.js';
+import { notFound, Rejection } from '../../kernel/rejection.js';
 import { COMPACT_RECORD_BYTES } from '../../limits.js';
 import { limitedErrorMessage } from '../job/error-message.js';
 import { findProcessInstance } from '../../permissions/find-process-instance.js';
@@ -40,25 +33,24 @@ import { type ElementInstance, isTerminating } from '../../state/element-instanc
 import { changedSinceRead } from '../expected-fields.js';
 import type { CommandHandler } from '../handler.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
+import {
+  ConflictRejection,
+  rejectionOf,
+  TerminatedTargetScopeError,
+  UnacceptedConflictsError,
+} from './modification-errors.js';
 import { modificationViolation, terminableInstance } from './modification-rules.js';
+import { conflictsOfMove } from './move-conflicts.js';
 import { arriveAtJoins, type Activation } from './moves-onto-joins.js';
 import { dropCutOffTriggers, dropReplacedInterruptions, dropUntakenTriggers } from './pending-triggers.js';
 import { type ResolvedInstructions, resolveInstructions } from './resolve-instructions.js';
 import { skipStartListeners, subscribeForTerminatedStartEvents } from './skipped-starts.js';
-import { CalledInstanceTerminationError, isEmpty, terminateInstances } from './terminate-instructions.js';
+import { isEmpty, terminateInstances } from './terminate-instructions.js';
 
 type Modification = ValueOf<'PROCESS_INSTANCE_MODIFICATION'>;
+type Command = RecordOf<'PROCESS_INSTANCE_MODIFICATION'>;
 
-/** Thrown if a new or moved token would be terminated with its target scope. The whole command is rolled back. */
-class TerminatedTargetScopeError extends Error {
-  override readonly name = 'TerminatedTargetScopeError';
-
-  constructor(readonly activation: Activation) {
-    super(`The flow scope of '${activation.element.id}' is terminated by the same modification`);
-  }
-}
-
-interface ModifiedInstances {
+export interface ModifiedInstances {
   readonly root: ElementContext<ExecutableProcess>;
   /**
    * The element instances whose keys are given in terminate instructions. They may belong to other process instances of the same
@@ -67,11 +59,9 @@ interface ModifiedInstances {
   readonly named: readonly ElementInstance[];
 }
 
-export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATION'> = guarded<
-  'PROCESS_INSTANCE_MODIFICATION',
-  ModifiedInstances
->({
-  find(processing, { value }) {
+/** Finds the instances that a modification or its dry run concerns, and names the permissions that it needs. */
+export const MODIFIED_INSTANCES = {
+  find(processing: Processing, { value }: Command): ModifiedInstances | Rejection {
     const root = findRoot(processing, value.processInstanceKey);
     if (root === undefined) {
       return notFound(
@@ -83,8 +73,15 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
     );
     return { root, named };
   },
-  needs: ({ root, named }) =>
+  needs: ({ root, named }: ModifiedInstances) =>
     [root, ...named].map(({ value }) => onProcess('MODIFY_PROCESS_INSTANCE', value)),
+};
+
+export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATION'> = guarded<
+  'PROCESS_INSTANCE_MODIFICATION',
+  ModifiedInstances
+>({
+  ...MODIFIED_INSTANCES,
   process(processing, { root }, { value }) {
     const modification = { state: processing.state, process: root.process, value };
     const resolved = resolveInstructions(modification);
@@ -111,22 +108,22 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
         return;
       }
     }
-    applyModification(root, value, resolved);
+    if (value.rejectsConflicts && resolved.moves.length > 0) applyUnlessConflicting(root, value, resolved);
+    else applyModification(root, value, resolved);
   },
 
   onError(processing, { value }, error) {
-    const reason = rejectionReason(processing, value, error);
-    if (reason === undefined) return false;
-    processing.rejectAndRespond('INVALID_ARGUMENT', reason);
-    return true;
+    const rejection = rejectionOf(processing, value, error);
+    if (rejection !== undefined) processing.rejectWith(rejection);
+    return rejection !== undefined;
   },
 
   onTooLarge(processing, command) {
     const { value } = command;
     const key = value.processInstanceKey;
-    const reason = largeModificationViolation(processing, command);
-    if (reason !== undefined) {
-      processing.rejectAndRespond('INVALID_ARGUMENT', reason);
+    const rejection = tryModification(processing, command) ?? unsplittable(processing, value);
+    if (rejection !== undefined) {
+      processing.rejectWith(rejection);
       return true;
     }
     const valueType = 'PROCESS_INSTANCE_MODIFICATION';
@@ -148,28 +145,33 @@ export const modifyProcessInstance: CommandHandler<'PROCESS_INSTANCE_MODIFICATIO
 });
 
 /**
- * Returns the reason for rejecting a modification that is too large for one batch and would be applied in parts. It does a dry
- * run of the whole modification first, because some violations show only while it is applied.
+ * Applies a modification without a size limit and rolls it back, because some violations show only while it is applied. Returns
+ * its rejection, if it has one.
  */
-function largeModificationViolation(
-  processing: Processing,
-  command: RecordOf<'PROCESS_INSTANCE_MODIFICATION'>,
-): string | undefined {
-  const key = command.value.processInstanceKey;
+export function tryModification(processing: Processing, command: Command): Rejection | undefined {
   try {
     const [first] = dryRun(processing, (dry) => modifyProcessInstance.process(dry, command));
-    if (first?.recordType === 'COMMAND_REJECTION') return limitedErrorMessage(first.rejectionReason);
+    return first?.recordType === 'COMMAND_REJECTION'
+      ? new Rejection(first.rejectionType, limitedErrorMessage(first.rejectionReason))
+      : undefined;
   } catch (error) {
-    return rejectionReason(processing, command.value, error) ?? messageOf(error);
+    return (
+      rejectionOf(processing, command.value, error) ?? new Rejection('INVALID_ARGUMENT', messageOf(error))
+    );
   }
-  const { activateInstructions, moveInstructions } = command.value;
+}
+
+/** Returns a rejection if a modification that is too large for one batch cannot be applied in parts either. */
+function unsplittable(processing: Processing, value: Modification): Rejection | undefined {
+  const { processInstanceKey: key, activateInstructions, moveInstructions } = value;
   const eachFits = [...activateInstructions, ...moveInstructions].every((each) =>
     fitsIntoPart(processing, each),
   );
   if (eachFits && canRepairInParts(processing.state.instanceOf(key))) return undefined;
-  return (
+  return new Rejection(
+    'INVALID_ARGUMENT',
     `Unable to modify process instance with key '${keyToText(key)}' as the size exceeds the maximum batch size. ` +
-    `Please reduce the size by splitting the modification into multiple commands.`
+      `Please reduce the size by splitting the modification into multiple commands.`,
   );
 }
 
@@ -185,6 +187,24 @@ function fitsIntoPart(
     ({ variables }) => 2 * utf8Size(variables) + documentEntries(variables).length * COMPACT_RECORD_BYTES,
   );
   return batch.hasCapacityFor(sizes.reduce((sum, size) => sum + size, 0));
+}
+
+function applyUnlessConflicting(
+  root: ElementContext<ExecutableProcess>,
+  value: Modification,
+  resolved: ResolvedInstructions,
+): void {
+  const terminated = resolved.terminations
+    .map(({ elementInstanceKey }) => root.processing.state.instanceOf(elementInstanceKey).value)
+    .filter(({ processInstanceKey }) => processInstanceKey === root.key);
+  const activated = [...value.activateInstructions, ...resolved.moves.map(({ activation }) => activation)];
+  const ends = {
+    sourceIds: new Set(terminated.map(({ elementId }) => elementId)),
+    targetIds: new Set(activated.map(({ elementId }) => elementId)),
+  };
+  const conflicts = conflictsOfMove(root, ends, () => applyModification(root, value, resolved));
+  const reason = conflictRejectionOf('modify', keyToText(root.key), conflicts, value.acceptedConflictIds);
+  if (reason !== undefined) throw new UnacceptedConflictsError(new ConflictRejection(reason, conflicts));
 }
 
 /**
@@ -290,43 +310,4 @@ function activate(
   const ancestorScopeKeys = activateInScopes(root, activation);
   const scopeKey = ancestorScopeKeys.at(-1) ?? root.key;
   return { instruction: { ...instruction, ancestorScopeKeys }, element, scopeKey, source };
-}
-
-/**
- * Returns the rejection reason for an error that was thrown while applying a modification, or undefined for an unexpected error.
- */
-function rejectionReason(processing: Processing, value: Modification, error: unknown): string | undefined {
-  if (error instanceof ScopeSubscriptionError) return error.message;
-  const key = value.processInstanceKey;
-  const processId = processing.state.elementInstances.get(key)?.value.bpmnProcessId ?? '';
-  const prefix = `Expected to modify instance of process '${processId}' but`;
-  if (error instanceof AmbiguousScopeError)
-    return errorMessageOf('AMBIGUOUS_SCOPE', processId, error.scopeId);
-  if (error instanceof MultiInstanceScopeError) {
-    return (
-      `${prefix} it contains one or more activate instructions that would result in the activation of ` +
-      `multi-instance element '${error.elementId}', which is currently unsupported.`
-    );
-  }
-  if (error instanceof InactiveScopeError) {
-    const kind = error.scope.elementType === 'AD_HOC_SUB_PROCESS' ? 'ad-hoc sub-process' : 'flow scope';
-    return (
-      `${prefix} it would activate an element inside the ${kind} '${error.scope.id}', which is not active. ` +
-      `If it has an incident, resolve that first.`
-    );
-  }
-  if (error instanceof TerminatedTargetScopeError) {
-    const { source, element } = error.activation;
-    return (
-      `${prefix} it would ${source === undefined ? 'activate' : 'move a token to'} '${element.id}' in a flow scope that it also terminates. ` +
-      `Choose an ancestor scope, so that a new instance of the flow scope is created.`
-    );
-  }
-  if (error instanceof CalledInstanceTerminationError) {
-    return (
-      `${prefix} the given instructions would terminate the instance. The instance was created by a call activity ` +
-      `in the parent process. To terminate this instance please modify the parent process instead.`
-    );
-  }
-  return undefined;
 }

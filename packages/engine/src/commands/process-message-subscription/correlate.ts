@@ -14,6 +14,7 @@ import {
   rejectCommand,
   send,
 } from '../../behaviours/messages/message-protocol.js';
+import { hasNextStep, releaseSender } from '../../behaviours/messages/waiting-senders.js';
 import { raiseSizeIncident } from '../../behaviours/incidents/oversized-commands.js';
 import { defer } from '../../behaviours/instances/suspension.js';
 import { ELEMENTS } from '../../elements/registry.js';
@@ -24,6 +25,7 @@ import type { CommandHandler } from '../handler.js';
 
 export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = {
   process(processing, { value }) {
+    if (value.senderKey !== NO_KEY) return correlateAfterSender(processing, value);
     const { state } = processing;
     const { elementInstanceKey, messageName } = value;
     const subscription = state.processMessageSubscriptions.find(elementInstanceKey, messageName);
@@ -102,6 +104,22 @@ export const correlateMessage: CommandHandler<'PROCESS_MESSAGE_SUBSCRIPTION'> = 
     return true;
   },
 };
+
+/**
+ * Completes the waiting sender and then correlates its message, which is the order that they have on a single partition. A sender
+ * that is suspended or has no next step is left to the confirmation, so that the message takes effect first.
+ */
+function correlateAfterSender(processing: Processing, value: ValueOf<'PROCESS_MESSAGE_SUBSCRIPTION'>): void {
+  const { state } = processing;
+  const sender = state.elementInstances.get(value.senderKey)?.value;
+  if (
+    sender !== undefined &&
+    !state.suspensions.has(sender.processInstanceKey) &&
+    hasNextStep(state.modelElement(sender))
+  )
+    releaseSender(processing, value.senderKey);
+  processing.followUp('PROCESS_MESSAGE_SUBSCRIPTION', 'CORRELATE', NO_KEY, { ...value, senderKey: NO_KEY });
+}
 
 /** Rejects the command, and notifies the message partition so that another instance can receive the message. */
 function rejectCorrelation(

@@ -2,6 +2,7 @@
 import type { JobDefinition, MessagePublication } from '@grevy/bpmn';
 import { createJob, evaluateJob, type EvaluatedJob } from '../../behaviours/jobs/job-creation.js';
 import {
+  afterPublication,
   evaluateMessage,
   publishMessage,
   type Message,
@@ -21,5 +22,5 @@ export const throwPublishedMessage: ElementProcessor<
 > = {
   evaluate: (context) => evaluateMessage(context, context.element.event.publication),
   beforeActivated: publishMessage,
-  afterActivated: () => 'complete',
+  afterActivated: afterPublication,
 };

@@ -1,7 +1,4 @@
-/**
- * The operations on one process instance: why it waits, its history, its state at any point in time, and the effect of a
- * modification.
- */
+/** The operations on one process instance: why it waits, its history, and its state at any point in time. */
 import {
   caseSearch,
   EVERYTHING,
@@ -21,13 +18,11 @@ import {
   listedVariable,
   listOf,
   MAX_VARIABLE_COLUMNS,
-  modificationResult,
   nullable,
   object,
   optional,
   page,
   pageLimit,
-  processInstanceModificationInstruction,
   processInstanceResource,
   searchText,
   sortOf,
@@ -39,8 +34,7 @@ import {
 } from '@grevy/api';
 import { summaryOf } from '@grevy/api/error-messages';
 import { INSTANCE_SORT_FIELDS } from '@grevy/api/search';
-import { modifyProcessInstance } from '@grevy/gateway/commands/modify-process-instance';
-import { keyFromText, perResource, unauthorizedReadReason } from '@grevy/protocol';
+import { perResource, unauthorizedReadReason } from '@grevy/protocol';
 import { replayLinesOf } from '@grevy/read-model';
 import { ok, TextResponse } from '../../response.js';
 import { entity, noSuch } from '../../entity.js';
@@ -49,8 +43,6 @@ import { operation } from '../../operation.js';
 import { withChangedFields } from '../../process-instances/changed-fields.js';
 import { listWithCases } from '../../process-instances/list-with-cases.js';
 import { listedVariables } from '../../process-instances/listed-variables.js';
-import { modificationOf } from '../../process-instances/modification.js';
-import { modifyInOwnRuns } from '../../process-instances/moves-in-own-runs.js';
 import { withOutcomes } from '../../process-instances/outcomes.js';
 import { badRequest, conflict, forbidden, invalidArgument } from '../../problem.js';
 import { queryItems } from './query-items.js';
@@ -66,29 +58,6 @@ const tooMany = (count: number) =>
   badRequest(`At most ${MAX_QUERIED_INSTANCES} instances can be asked for, not ${count}.`);
 
 export const INSTANCE_OPERATIONS = [
-  operation({
-    method: 'POST',
-    path: '/grevy/process-instances/{processInstanceKey}/modification',
-    summary: 'Modify a running process instance, and say how many elements that has activated and terminated',
-    writes: true,
-    permission: modifyProcessInstance.permission,
-    body: jsonBody(processInstanceModificationInstruction),
-    query: { maxSourceKey: optional(key) },
-    response: ok(modificationResult),
-    handle: async ({ path, query, body }, call) => {
-      const maxSourceKey = query.maxSourceKey === undefined ? undefined : keyFromText(query.maxSourceKey);
-      if (query.maxSourceKey !== undefined && maxSourceKey === undefined)
-        throw invalidArgument('Expected maxSourceKey to be the key of an element instance');
-      const modified = await modifyInOwnRuns(call, {
-        ...modificationOf(path.processInstanceKey, body),
-        maxSourceKey,
-      });
-      return {
-        activatedElements: modified.activateInstructions.length,
-        terminatedElements: modified.terminateInstructions.length,
-      };
-    },
-  }),
   operation({
     method: 'POST',
     path: '/grevy/process-instances/search',

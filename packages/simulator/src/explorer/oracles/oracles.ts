@@ -9,6 +9,8 @@ import { deadEndsOracle } from './dead-ends.js';
 import { errorsOracle } from './errors.js';
 import { jobActivationsOracle } from './job-activations.js';
 import { jobPoliciesOracle } from './job-policies.js';
+import { unchangedModelsOracle } from './moves/unchanged-models.js';
+import { workOnceOracle } from './moves/work-once.js';
 import { problemsOracle } from './problems.js';
 import { repeatedStartsOracle } from './repeated-starts.js';
 import { replayOracle } from './replay.js';
@@ -35,9 +37,10 @@ export const SINGLE_RUN_ORACLES: readonly CreateOracle[] = [
   secretsOracle,
   startTimersOracle,
   suspensionOracle,
-  // These two oracles must run before the dead-end oracle, which cancels all instances.
+  // These oracles must run before the dead-end oracle, which cancels all instances.
   problemsOracle,
   stuckInstancesOracle,
+  unchangedModelsOracle,
   deadEndsOracle,
   // This oracle sends each start request again. It runs after the dead-end oracle has cancelled all instances, so that it also
   // covers the starts of instances that have ended.
@@ -51,6 +54,7 @@ export const ORACLES: readonly CreateOracle[] = [
   repetitionsOracle,
   rightFromTheStartOracle,
   eachStepOnceOracle,
+  workOnceOracle,
 ];
 
 /**

@@ -22,11 +22,11 @@ export interface Marking {
 export interface ScopeTokens {
   readonly source: Marking;
   readonly target: Marking;
-  /** Maps the target id of each token's node to its source id. */
+  /** Maps the target id of each token's node to its source id. A token that a move brings into the scope's flow has none. */
   readonly sourceIds: ReadonlyMap<string, string>;
 }
 
-const SCOPES_WITH_FLOWS: readonly ExecutableElement['elementType'][] = [
+export const SCOPES_WITH_FLOWS: readonly ExecutableElement['elementType'][] = [
   'PROCESS',
   'SUB_PROCESS',
   'EVENT_SUB_PROCESS',

@@ -6,7 +6,7 @@ import type { ExecutableProcess, FlowNode, SequenceFlow } from '@grevy/bpmn';
 import { flowScopesOf } from '../../../behaviours/tokens/activatable-elements.js';
 import { MAX_TOKEN_GRAPH_ENTRIES } from '../../../limits.js';
 import { addConcurrency } from './concurrency.js';
-import { closure, type Spend, type TokenNode } from './token-node.js';
+import { closure, isSideEvent, type Spend, type TokenNode } from './token-node.js';
 
 export type TokenGraph = ReadonlyMap<string, TokenNode>;
 
@@ -16,6 +16,28 @@ const GRAPHS = new WeakMap<ExecutableProcess, TokenGraph | undefined>();
 export function tokenGraphOf(process: ExecutableProcess): TokenGraph | undefined {
   if (!GRAPHS.has(process)) GRAPHS.set(process, buildGraph(process));
   return GRAPHS.get(process);
+}
+
+/** Whether two processes have the same elements and the same paths between them, so that their graphs are equal. */
+export function haveSamePaths(one: ExecutableProcess, other: ExecutableProcess): boolean {
+  const shapeOf = (element: FlowNode | SequenceFlow) =>
+    [
+      element.elementType,
+      element.eventType,
+      isStep(element),
+      'interrupting' in element && element.interrupting,
+      element.flowScope.elementType === 'PROCESS' ? '' : element.flowScope.id,
+      ...successorsOf(element)
+        .map(({ id }) => id)
+        .sort(),
+    ].join();
+  return (
+    one.elementsById.size === other.elementsById.size &&
+    one.elementsById.values().every((element) => {
+      const counterpart = other.elementsById.get(element.id);
+      return counterpart !== undefined && shapeOf(counterpart) === shapeOf(element);
+    })
+  );
 }
 
 function buildGraph({ elementsById }: ExecutableProcess): TokenGraph | undefined {
@@ -33,9 +55,7 @@ function buildGraph({ elementsById }: ExecutableProcess): TokenGraph | undefined
       if (throwsOutwards(element)) holder.mayEndScope = true;
     }
   }
-  const sideEvents = nodes.filter(
-    ({ element }) => element.elementType === 'BOUNDARY_EVENT' && !element.interrupting,
-  );
+  const sideEvents = nodes.filter(isSideEvent);
   for (const node of closure(sideEvents, 'next')) node.isRepeatable = true;
   let entries = 0;
   const spend: Spend = (more) => (entries += more) <= MAX_TOKEN_GRAPH_ENTRIES;
@@ -74,7 +94,7 @@ function successorsOf(element: FlowNode | SequenceFlow): readonly (FlowNode | Se
 }
 
 /** Whether the element is a step, which means that it does work or waits, so that it matters how often it runs. */
-function isStep(element: FlowNode | SequenceFlow): boolean {
+export function isStep(element: FlowNode | SequenceFlow): boolean {
   if (element.elementType === 'MULTI_INSTANCE_BODY') return isStep(element.innerActivity);
   if (/^(INTERMEDIATE_\w+|END)_EVENT$/.test(element.elementType))
     return !['NONE', 'LINK', 'TERMINATE'].includes(element.eventType);

@@ -42,5 +42,10 @@ export function forkedFlowsOf({ element: { elementType }, next }: TokenNode): re
   return next.filter(({ element }) => element.elementType === 'SEQUENCE_FLOW');
 }
 
+/** Whether the node is a non-interrupting boundary event, whose path runs beside its activity. */
+export function isSideEvent({ element }: TokenNode): boolean {
+  return element.elementType === 'BOUNDARY_EVENT' && !element.interrupting;
+}
+
 /** Charges newly created entries to the size limit of the token conflict analysis. Returns false once the limit is exceeded. */
 export type Spend = (entries: number) => boolean;

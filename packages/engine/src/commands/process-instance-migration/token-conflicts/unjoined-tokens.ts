@@ -21,7 +21,8 @@ export function* unjoinedTokens({ source, target, sourceIds }: ScopeTokens): Gen
     for (const other of tokens.slice(index + 1)) {
       if (one.node.concurrent.has(other.node)) continue;
       const wereConcurrent = other.before !== undefined && one.before?.concurrent.has(other.before) === true;
-      if (!wereConcurrent && mayMeetAnyway(one.node, other.node)) continue;
+      const haveMet = one.before !== undefined && other.before !== undefined;
+      if (haveMet && !wereConcurrent && mayMeetAnyway(one.node, other.node)) continue;
       const unjoined = consequenceOf(one.node, other.node);
       if (unjoined !== undefined) yield unjoined;
     }

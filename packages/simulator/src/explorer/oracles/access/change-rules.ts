@@ -116,6 +116,7 @@ export const CHANGE_RULES: Rules = {
     'ModifyProcessInstance',
     `POST ${INSTANCE}/modification`,
     `POST /grevy${INSTANCE}/modification`,
+    `POST /grevy${INSTANCE}/modification-dry-run`,
   ),
   ...each(
     all(onInstance(UPDATE), migratesToTarget),
@@ -222,7 +223,11 @@ export const CHANGE_RULES: Rules = {
     'POST /process-instances/resumption',
   ),
   'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects()),
-  'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
+  ...each(
+    all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
+    'POST /process-instances/modification',
+    'POST /grevy/process-instances/modification',
+  ),
   ...each(
     all(batch('DELETE_PROCESS_INSTANCE'), selects()),
     'POST /process-instances/deletion',

@@ -118,6 +118,8 @@ export const EFFECT_RULES: { readonly [V in ValueType]?: Rules<V> } = {
       [value.processInstanceKey, ...value.terminateInstructions.map((each) => each.elementInstanceKey)]
         .filter((key) => context.entities.get(key) !== undefined)
         .every((key) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context)),
+    CHECKED: ({ value }, context) =>
+      onProcessOf(value.processInstanceKey, 'MODIFY_PROCESS_INSTANCE', context),
   },
   MULTI_INSTANCE: { ROW_SKIPPED: ({ key }, context) => onProcessOf(key, 'MODIFY_PROCESS_INSTANCE', context) },
   PROCESS_INSTANCE_MIGRATION: { MIGRATED: migrates, CHECKED: migrates },

@@ -5,7 +5,11 @@ import type { ElementInstance, Situation } from '../situation.js';
 import { drawFilter, startableIds } from './instances.js';
 
 export const MODIFICATION_INTENTIONS: readonly Intention[] = [
-  { operations: /\{processInstanceKey\}\/modification$|^ModifyProcessInstance$/, weight: 12, draw: modify },
+  {
+    operations: /\{processInstanceKey\}\/modification(-dry-run)?$|^ModifyProcessInstance$/,
+    weight: 12,
+    draw: modify,
+  },
   { operations: /\/process-instances\/modification/, weight: 2, draw: moveInBatch },
 ];
 
