@@ -30,7 +30,6 @@ const EMPTY_LITERALS = {
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'conditions.ts': { value: NO_RESPONSE },
   'job-activity.ts': { 'rows workers': NO_RESPONSE },
-  'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
   'mcp/process-tools.ts': { 'correlationKey properties value': NO_RESPONSE },
