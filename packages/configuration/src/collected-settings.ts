@@ -5,7 +5,7 @@ import { locate } from './known-paths.js';
 import { MASK, SECRET_NAME } from './report/effective-settings.js';
 import type { IgnoredSetting } from './report/notices.js';
 import { isTreeSetting, SETTING_ENTRIES, SETTINGS, type AnySetting } from './settings/settings.js';
-import { OF_STANDALONE_GATEWAY } from './settings/unified-names.js';
+import { OF_STANDALONE_GATEWAY, SHARED_WITH_GATEWAYS } from './settings/unified-names.js';
 import { nameOf, originText, type GivenSetting, type Origin } from './sources/given-setting.js';
 import { flatName } from './sources/spelling.js';
 import { isOn, ValueFailure } from './values/raw-value.js';
@@ -39,6 +39,7 @@ export class CollectedSettings {
     const isGateway = isOn(this.#values.get(STANDALONE_GATEWAY)?.raw);
     // Empty values are skipped, because Helm charts write `${VARIABLE:}` for a value that may be missing.
     for (const setting of unified) if (setting.raw !== '') this.#add(setting, isGateway);
+    if (isGateway) this.#takeSettingsOfBrokers();
   }
 
   get unsupported(): readonly GivenSetting[] {
@@ -48,6 +49,18 @@ export class CollectedSettings {
   /** Sets a value that is derived from other settings, unless the setting already has a value. */
   derive(setting: AnySetting, value: GivenValue | undefined): void {
     if (value !== undefined && !this.#values.has(setting)) this.#values.set(setting, value);
+  }
+
+  /** Lets a standalone gateway run with the brokers' file. */
+  #takeSettingsOfBrokers(): void {
+    const hasOwnContactPoint = this.#values.has(SETTINGS['zeebe.broker.gateway.cluster.contactPoint']);
+    for (const path of SHARED_WITH_GATEWAYS) {
+      const ofGateway = OF_STANDALONE_GATEWAY[path];
+      if (ofGateway === undefined || (hasOwnContactPoint && path.endsWith('ContactPoints'))) continue;
+      this.derive(SETTINGS[ofGateway], this.#values.get(SETTINGS[path]));
+    }
+    // That file may switch off the gateway inside each broker, which would leave this process without a port for clients.
+    this.#values.delete(SETTINGS['zeebe.broker.gateway.enable']);
   }
 
   #add(given: GivenSetting, isGateway = false): void {

@@ -4,6 +4,7 @@
  */
 import type { CollectedSettings } from './collected-settings.js';
 import type { Configuration, GivenValue } from './configuration.js';
+import { ConfigurationError } from './configuration-error.js';
 import { SETTINGS } from './settings/settings.js';
 import { nameOf, type GivenSetting } from './sources/given-setting.js';
 import { flatName, startsWithAny } from './sources/spelling.js';
@@ -25,6 +26,16 @@ const NEWER_SECTIONS = [
  * Camunda's cloud use the same environment variable.
  */
 const CLUSTER_ID = flatName('camunda.cluster.id');
+/**
+ * The newer sections that switch on a feature which has no older name. The manual tells users to add them to any configuration, so
+ * they do not show for which version its `server.port` was written.
+ */
+const FEATURE_SECTIONS = [
+  'camunda.security',
+  'camunda.mcp',
+  'camunda.cluster.global-listeners',
+  'server.servlet.context-path',
+];
 const NEWER_EXPORTER_CLASS = /^io\.camunda\.exporter\./;
 const NEWER_PROFILES = ['consolidated-auth', 'admin'];
 const MANAGEMENT_PORT_KEPT =
@@ -34,6 +45,7 @@ const PRIVATE_HOST_NAMES = SETTINGS['grevy.rest.privateHostNames'];
 /**
  * Derives the values of the settings that depend on `grevy.compatibility`.
  * @returns notices for the user
+ * @throws ConfigurationError if `server.port` could mean either of two ports
  */
 export function applyCompatibility(
   collected: CollectedSettings,
@@ -54,6 +66,10 @@ export function applyCompatibility(
     collected.derive(SETTINGS['grevy.exporting.recordFormat'], derived(version, 'grevy.compatibility'));
 
   const keepsManagementPort = isNewer && !isStated && isServerPortForManagement(configuration);
+  if (reason !== undefined && !isStated && !keepsManagementPort) {
+    const others = given.filter(({ path }) => !startsWithAny(flatName(path), FEATURE_SECTIONS));
+    if (newerSetting(others, profiles) === undefined) rejectAmbiguousPort(configuration, reason);
+  }
   deriveAddresses(collected, isNewer && !keepsManagementPort);
   const lastOf = (name: string) => given.findLast(({ path }) => flatName(path) === flatName(name));
   const unprotected = lastOf('camunda.security.authentication.unprotected-api');
@@ -108,6 +124,18 @@ function isServerPortForManagement(configuration: Configuration): boolean {
   );
 }
 
+/** Either guess could put the management endpoints on a port that was published for the REST API, or the reverse. */
+function rejectAmbiguousPort(configuration: Configuration, reason: string): void {
+  if (configuration.given(SETTINGS['server.port']) === undefined) return;
+  const port = configuration.value(SETTINGS['server.port']);
+  const namesManagementPort = configuration.given(SETTINGS['management.server.port']) !== undefined;
+  if (namesManagementPort || port === SETTINGS['grevy.rest.port'].defaultValue) return;
+  throw new ConfigurationError([
+    `server.port is the management port in Zeebe 8.3, but the REST port in Camunda 8.9, which is ${reason}. ` +
+      `Replace it by management.server.port: ${port} or by grevy.rest.port: ${port}.`,
+  ]);
+}
+
 function deriveAddresses(collected: CollectedSettings, isServerForRest: boolean): void {
   const { configuration } = collected;
   const address = configuration.given(SETTINGS['server.address']);
@@ -118,9 +146,7 @@ function deriveAddresses(collected: CollectedSettings, isServerForRest: boolean)
   collected.derive(SETTINGS[isServerForRest ? 'grevy.rest.port' : 'management.server.port'], port);
   const hasHostFlag =
     configuration.given(SETTINGS['zeebe.broker.gateway.network.host'])?.origin.kind === 'flag';
-  const servesClients =
-    configuration.value(SETTINGS['zeebe.broker.gateway.enable']) ||
-    configuration.value(SETTINGS['zeebe.standalone.gateway']);
+  const servesClients = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
   if (!isServerForRest || !servesClients || address === undefined) return;
   if (!hasHostFlag) collected.derive(SETTINGS['grevy.rest.host'], address);
   collected.derive(PRIVATE_HOST_NAMES, derived('true', 'server.address'));

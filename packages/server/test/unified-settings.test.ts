@@ -10,6 +10,7 @@ afterAll(() => rmSync(root, { recursive: true }));
 
 const load = (environment, more = {}) => loadConfiguration({ environment, ...more });
 const NEWER = { CAMUNDA_DATABASE_TYPE: 'elasticsearch' };
+const FEATURE = { CAMUNDA_MCP_ENABLED: 'true' };
 
 function yaml(text: string): string {
   const file = join(mkdtempSync(join(root, 'file-')), 'application.yaml');
@@ -104,8 +105,51 @@ describe('the compatibility', () => {
     [{ SERVER_PORT: '1', ...NEWER, GREVY_COMPATIBILITY: '8.3' }, 8080, 1],
     [{ SERVER_PORT: '9600', ...NEWER }, 8080, 9600],
     [{ SERVER_PORT: '1', GREVY_REST_PORT: '2', ...NEWER }, 2, 1],
+    [{ SERVER_PORT: '1', ...FEATURE, ...NEWER }, 1, 9600],
+    [{ SERVER_PORT: '1', ...FEATURE, GREVY_COMPATIBILITY: '8.9' }, 1, 9600],
+    [{ SERVER_PORT: '1', ...FEATURE, GREVY_CAMUNDAHOME: root }, 1, 9600],
+    [{ SERVER_PORT: '8080', ...FEATURE }, 8080, 9600],
+    [{ SERVER_PORT: '9600', ...FEATURE }, 8080, 9600],
   ])('given %o puts REST on %d and management on %d', (environment, port, managementPort) => {
     expect(load(environment).server).toMatchObject({ rest: { port }, managementPort });
+  });
+
+  it('does not guess the meaning of server.port from the settings of a feature', () => {
+    expect(() => load({ SERVER_PORT: '1', ...FEATURE })).toThrow(
+      /CAMUNDA_MCP_ENABLED.*management\.server\.port: 1 or by grevy\.rest\.port: 1\./,
+    );
+  });
+});
+
+describe("a standalone gateway with the brokers' file", () => {
+  const tls = { certificateChainPath: yaml('chain'), privateKeyPath: yaml('key') };
+  const file = yaml(`
+zeebe.broker:
+  cluster: { clusterName: shop, clusterSize: 3, initialContactPoints: ['a:1', 'b:2'] }
+  network:
+    advertisedHost: a
+    internalApi.port: 1
+    security: ${JSON.stringify({ enabled: true, ...tls })}
+  gateway.enable: false`);
+  const loadGateway = (environment = {}) =>
+    load({ ZEEBE_STANDALONE_GATEWAY: 'true', ...environment }, { file });
+
+  it("joins their cluster with TLS, and serves clients, but takes no broker's address", () => {
+    const { standaloneGateway, server } = loadGateway();
+
+    expect(standaloneGateway).toMatchObject({
+      clusterName: 'shop',
+      initialContactPoints: ['a:1', 'b:2'],
+      tls,
+    });
+    expect(standaloneGateway.internalApi).toEqual({ host: '0.0.0.0', port: 26502 });
+    expect(server).toMatchObject({ host: '0.0.0.0', port: 26500 });
+  });
+
+  it.each(['INITIALCONTACTPOINTS', 'CONTACTPOINT'])('prefers its own %s', (name) => {
+    const { standaloneGateway } = loadGateway({ [`ZEEBE_GATEWAY_CLUSTER_${name}`]: 'c:3' });
+
+    expect(standaloneGateway.initialContactPoints).toEqual(['c:3']);
   });
 });
 

@@ -209,7 +209,7 @@ function alone() {
       topic: 'standaloneGateway',
       alias: '--contact-points',
       documentation:
-        '`host:port` of brokers for a standalone gateway. One DNS name for all of them is enough.',
+        '`host:port` of brokers for a standalone gateway. One DNS name for all of them is enough. Defaults to the brokers’ contact points.',
     }),
     'zeebe.broker.gateway.cluster.contactPoint': optionalText({
       topic: 'standaloneGateway',

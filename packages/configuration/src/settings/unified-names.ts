@@ -68,6 +68,18 @@ export const OF_STANDALONE_GATEWAY: Readonly<Record<string, Path>> = {
   [`${BROKER}.network.security.privateKeyPath`]: `${GATEWAY}.cluster.security.privateKeyPath`,
 };
 
+/**
+ * The broker settings of that table which all members of a cluster share. A standalone gateway takes them under any name, unless
+ * it has its own. The others are the address of one broker.
+ */
+export const SHARED_WITH_GATEWAYS = [
+  `${BROKER}.cluster.initialContactPoints`,
+  `${BROKER}.cluster.clusterName`,
+  `${BROKER}.network.security.enabled`,
+  `${BROKER}.network.security.certificateChainPath`,
+  `${BROKER}.network.security.privateKeyPath`,
+] as const satisfies readonly Path[];
+
 export interface UnifiedName {
   readonly name: string;
   /** The path of the setting that the unified name stands for. */

@@ -1,6 +1,7 @@
 /** The settings of a broker that is one of several (spec 15 §3, §8). */
 import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
+import { isIPv6 } from 'node:net';
 import type { ClusterSettings, MemberSettings } from '@grevy/cluster';
 import {
   ConfigurationError,
@@ -70,7 +71,7 @@ export function standaloneGatewayOptions(
     internalApi: {
       port,
       host: configuration.value(SETTINGS['zeebe.broker.gateway.cluster.host']) ?? clusterHost(configuration),
-      ...(advertisedHost === undefined ? {} : { advertised: `${advertisedHost}:${advertisedPort}` }),
+      ...(advertisedHost === undefined ? {} : { advertised: addressOf(advertisedHost, advertisedPort) }),
     },
     ...common(configuration),
     ...tls(configuration, 'zeebe.broker.gateway.cluster.security'),
@@ -121,7 +122,11 @@ function internalApi(configuration: Configuration): ClusterSettings['internalApi
   if (advertisedHost === undefined) return { host, port };
   const advertisedPort =
     configuration.value(SETTINGS['zeebe.broker.network.internalApi.advertisedPort']) ?? port;
-  return { host, port, advertised: `${advertisedHost}:${advertisedPort}` };
+  return { host, port, advertised: addressOf(advertisedHost, advertisedPort) };
+}
+
+function addressOf(host: string, port: number): string {
+  return `${isIPv6(host) ? `[${host}]` : host}:${port}`;
 }
 
 type TlsPrefix = 'zeebe.broker.network.security' | 'zeebe.broker.gateway.cluster.security';

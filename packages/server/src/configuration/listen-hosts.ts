@@ -34,9 +34,7 @@ export interface RestExposure {
 export function restHost(configuration: Configuration, { isContainer, hasSignIn }: RestExposure): string {
   const named = configuration.value(SETTINGS['grevy.rest.host']) ?? hostFlag(configuration);
   if (named !== undefined) return named;
-  const servesClients =
-    configuration.value(SETTINGS['zeebe.broker.gateway.enable']) ||
-    configuration.value(SETTINGS['zeebe.standalone.gateway']);
+  const servesClients = configuration.value(SETTINGS['zeebe.broker.gateway.enable']);
   const isForOthers =
     configuration.value(SETTINGS['grevy.rest.privateHostNames']) ||
     (hasSignIn && configuration.value(SETTINGS['grevy.compatibility']) !== '8.3');

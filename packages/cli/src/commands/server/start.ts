@@ -42,6 +42,7 @@ export async function start(options: StartOptions): Promise<void> {
   const stop = new AbortController();
   void signal.then(() => stop.abort());
   const { standaloneGateway } = configuration;
+  if (standaloneGateway !== undefined) log.info(whatIsDialled(standaloneGateway));
   const all = {
     ...settings,
     logger: logs.logger('grevy.broker'),
@@ -109,6 +110,15 @@ function tellReady(
   if (warning !== undefined) log.warn(warning);
   log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'The gateway is waiting for the brokers');
   void server.connected?.then(() => log.info('Gateway is ready!'));
+}
+
+function whatIsDialled(gateway: NonNullable<LoadedConfiguration['standaloneGateway']>): string {
+  const { clusterName, initialContactPoints, existingNats, tls } = gateway;
+  const target =
+    existingNats === undefined
+      ? `at ${initialContactPoints.join(', ')}, ${tls === undefined ? 'without' : 'with'} TLS`
+      : `through NATS at ${existingNats.urls.join(', ')}`;
+  return `Connecting to the cluster ${clusterName} ${target}`;
 }
 
 function whereDataIs(dataDirectory: string | undefined): string {
