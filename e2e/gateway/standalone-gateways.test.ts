@@ -41,6 +41,17 @@ test.skipIf(NATS_SERVER === undefined)(
 
     expect(created).toMatchObject({ bpmnProcessId: 'orders', version: 1 });
     await expectContent(download(gateway, await uploaded(gateway, 'invoice')), 'invoice');
+    expect(gateway.output()).toContain(
+      `Connecting to the cluster zeebe-cluster at ${cluster.contactPoints}, without TLS`,
+    );
+
+    // A load balancer must keep the gateway while it waits for a leader, so only a stall makes it unready.
+    await cluster.stopBroker(0);
+    const management = new ManagementCalls(gateway.managementAddress);
+    await expect.poll(async () => (await management.get('/ready')).status, { timeout: 120_000 }).toBe(503);
+    expect(JSON.stringify((await management.get('/actuator/health')).body)).toMatch(
+      /reaches no broker|has no leader/,
+    );
     client.close();
     await gateway.stop();
     await cluster.destroy();

@@ -30,7 +30,8 @@ export class RemoteBackend implements ServedBackend {
   readonly hasBroker = false;
   readonly managed: ServedBackend['managed'] = {
     broker: () =>
-      this.#membership && withoutPartitions(this.#membership, this.#gateway, () => this.#metrics()),
+      this.#membership &&
+      withoutPartitions(this.#membership, this.#hasConnected, this.#gateway, () => this.#metrics()),
     cluster: () => this.#membership && operatedCluster(this.#membership.requests),
     backups: () => this.#membership && backupsOfBrokers(this.#membership.requests),
     history: () => this.#membership && historyOfCluster(this.#membership.requests),
@@ -45,6 +46,7 @@ export class RemoteBackend implements ServedBackend {
   #documents: ServerDocuments | undefined;
   #sharedSecret: SharedSecret | undefined;
   #lastTopology: ClusterTopology | undefined;
+  #hasConnected = false;
 
   constructor(
     private readonly options: ServerOptions,
@@ -111,6 +113,7 @@ export class RemoteBackend implements ServedBackend {
       if (bus === undefined) return;
       const check = (): void => {
         if (!knowsLeader(bus)) return;
+        this.#hasConnected = true;
         unsubscribe();
         resolve();
       };
@@ -145,16 +148,17 @@ function knowsLeader(bus: GatewayMembership['bus']): boolean {
 
 /**
  * Provides the management endpoints of a gateway without a broker. The gateway is not ready until it knows a partition with a
- * leader (spec 15 §11).
+ * leader (spec 15 §11). After that only a stall counts, because a load balancer would drop all gateways during an election.
  */
 function withoutPartitions(
   { bus, rebalance, progress }: GatewayMembership,
+  hasConnected: boolean,
   gateway: RunningGateways | undefined,
   exposition: () => Promise<string>,
 ): ManagedBroker {
   return {
     get isReady() {
-      return knowsLeader(bus) && progress.isReady;
+      return hasConnected && progress.isReady;
     },
     get isHealthy() {
       return knowsLeader(bus) && progress.stalls.length === 0;
