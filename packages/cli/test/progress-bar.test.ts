@@ -26,3 +26,22 @@ it('writes plain lines elsewhere, unless the work is short or the output is JSON
   expect(await outputOf({})).toEqual([10, 20].map((time) => `Restoring: 100 of 400 MB (25 %), ${time} s\n`));
   expect([await outputOf({ durationMs: 5_000 }), await outputOf({ isWanted: false })]).toEqual([[], []]);
 });
+
+it('counts the items of work that blocks the thread', async () => {
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  const written: string[] = [];
+  const bar = new ProgressBar('Simulating', true, { isTTY: false, write: (text) => written.push(text) });
+
+  await bar.during(() => {
+    for (let done = 1; done <= 2_500; done += 1) {
+      now.mockReturnValue(done * 10);
+      bar.count(done, 2_500, 'path');
+    }
+  });
+
+  expect(written).toEqual([
+    'Simulating: 1,000 of 2,500 paths, 10 s\n',
+    'Simulating: 2,000 of 2,500 paths, 20 s\n',
+  ]);
+  now.mockRestore();
+});

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { recordToJson } from '@grevy/protocol';
 import { modelToXml } from '@grevy/test-support/models/model-language';
 import { TestEngine } from '@grevy/testing';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { tableTest } from '@grevy/test-support/cases/quick-and-long';
 import { containing, grevy } from './mock-api.js';
 import { inFolderWith, mockSignals, stub } from './mock-process.js';
@@ -41,6 +41,18 @@ describe('grevy simulate', () => {
     expect((await grevy('simulate Claim(1).bpmn --paths 1')).output).toContain(
       "|Repeat it: grevy simulate 'Claim(1).bpmn' --seed 1",
     );
+  });
+
+  it('shows its progress if it takes long, but not beside JSON', async () => {
+    inFolderWith({ 'p.bpmn': ORDER });
+    let nowMs = 0;
+    const now = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 10_000));
+    onTestFinished(() => now.mockRestore());
+
+    expect((await simulate('--paths 2')).stderr).toMatch(
+      /^Simulating: 1 of 2 paths, \d+ s\nSimulating: 2 of 2 paths/,
+    );
+    expect((await simulate('--paths 2 --json')).stderr).toBe('');
   });
 
   it('passes a model without problems, and notes what it has not reached', { tags: 'long' }, async () => {

@@ -18,6 +18,8 @@ export interface SimulationOptions {
   readonly messageTtlMs?: number;
   /** The contract from `loadContract`, from which variables and error codes are generated. */
   readonly contract?: LoadedContract | undefined;
+  /** Is called after each path, with the number of paths that have been tried. */
+  readonly onProgress?: (tried: number) => void;
 }
 
 export interface SimulationResult {
@@ -67,6 +69,7 @@ class Simulation {
       const path = simulatedPath(this.model, firstSeed + tried, messageTtlMs);
       this.#take(path, firstSeed + tried);
       if (path.end === 'endless') endless += 1;
+      this.options.onProgress?.(tried + 1);
     }
     const { processes } = this.model;
     const missed = processes.map((process) =>

@@ -9,6 +9,7 @@ import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { printResult } from '../../terminal/output.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import type { Column } from '../../terminal/table.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
 import { printItems } from '../listing.js';
@@ -62,10 +63,14 @@ export async function deleteDocuments(
   }
   const foundIds = found.map((row) => row.documentId);
   const items: ListedDocument[] = [];
-  for (let first = 0; first < foundIds.length; first += DOCUMENTS_PER_DELETION) {
-    const documentIds = foundIds.slice(first, first + DOCUMENTS_PER_DELETION);
-    items.push(...(await allPages(DELETION, { ...filter, documentIds }, rest)));
-  }
+  const bar = new ProgressBar('Deleting', options.json !== true);
+  await bar.during(async () => {
+    for (let first = 0; first < foundIds.length; first += DOCUMENTS_PER_DELETION) {
+      bar.count(first, foundIds.length, 'document');
+      const documentIds = foundIds.slice(first, first + DOCUMENTS_PER_DELETION);
+      items.push(...(await allPages(DELETION, { ...filter, documentIds }, rest)));
+    }
+  });
   printResult(options, `Deleted ${counted(items.length, 'document')}.`, { items });
   const leftOut = new Set([...ids, ...foundIds]);
   for (const { documentId } of items) leftOut.delete(documentId);

@@ -2,6 +2,7 @@
 import { managementRequest, type ManagementOptions } from '../../management/management-client.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { lineWidth, printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressLine } from '../../terminal/progress-line.js';
 import { tableText, type Column } from '../../terminal/table.js';
 
 export type RefusedAction = 'list' | 'retry' | 'discard';
@@ -40,9 +41,11 @@ const COLUMNS: readonly Column<RefusedFile>[] = [
 export async function refused(action: RefusedAction, options: RefusedOptions): Promise<void> {
   const { exporter } = options;
   const query = exporter === undefined ? '' : `?exporter=${encodeURIComponent(exporter)}`;
-  const report = await (action === 'list'
-    ? managementRequest<RefusedReport>(options, 'GET', REFUSED + query)
-    : managementRequest<RefusedReport>(options, 'POST', `${REFUSED}/${action}${query}`));
+  const request =
+    action === 'list'
+      ? managementRequest<RefusedReport>(options, 'GET', REFUSED + query)
+      : managementRequest<RefusedReport>(options, 'POST', `${REFUSED}/${action}${query}`);
+  const report = await new ProgressLine(options.json !== true).during('Waiting for the brokers', request);
   const { resolved, files } = report;
   const done = {
     list: [],

@@ -10,6 +10,7 @@ import { confirm } from '../../terminal/confirm.js';
 import { counted } from '../../terminal/counted.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { printResult } from '../../terminal/output.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import type { BatchOptions } from '../instances/batch-operation.js';
 import { hasUnreferencedDocuments } from '../documents/documents.js';
 import { selectInstances } from '../instances/instance-selection.js';
@@ -47,8 +48,13 @@ export async function erase(
     );
 
   const results: ErasureResult[] = [];
-  for (const part of partsOf(preview))
-    results.push(await rest.send<ErasureResult>('POST', PATH, { ...part, includeWaitingMessages }));
+  const bar = new ProgressBar('Erasing', options.json !== true);
+  await bar.during(async () => {
+    for (const part of partsOf(preview)) {
+      bar.count(results.length * CASES_PER_ERASURE, keys.length, 'case');
+      results.push(await rest.send<ErasureResult>('POST', PATH, { ...part, includeWaitingMessages }));
+    }
+  });
   const sum = (name: keyof ErasurePreview['erased']) =>
     results.reduce((total, each) => total + each.erased[name], 0);
   const erased = {

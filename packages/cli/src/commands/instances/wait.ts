@@ -8,6 +8,7 @@ import { durationArgument } from '../../terminal/duration-argument.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { keyArgument } from '../../terminal/key-argument.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressLine } from '../../terminal/progress-line.js';
 import { instance } from './instance.js';
 import { formatName, joinLines } from '../../terminal/format-text.js';
 
@@ -36,12 +37,13 @@ export async function wait(key: string, rest: RestClient, options: WaitOptions):
     fetchVariables: options.variable,
     afterKey: options.after,
   };
-  const json = await rest.longPoll(
+  const step = rest.longPoll(
     `/grevy/process-instances/${keyArgument(key)}/next-step`,
     body,
     timeoutMs,
     (text) => (JSON.parse(text) as NextStep).status === 'TIMEOUT',
   );
+  const json = await new ProgressLine(options.json !== true).during('Waiting for the next step', step);
   const { status, userTasks, incidents, elements, waitingFor, hasMoreItems, variables } = EXACT_JSON.parse(
     json,
   ) as NextStep;

@@ -19,6 +19,7 @@ import {
 import { parseDuration } from '../../terminal/duration.js';
 import { CommandFailure, UsageFailure } from '../../terminal/failure.js';
 import { printResult, type OutputOptions } from '../../terminal/output.js';
+import { ProgressBar } from '../../terminal/progress-bar.js';
 import { readResources, testingPackage, writeTest } from './test-files.js';
 import { formatName, joinLines } from '../../terminal/format-text.js';
 
@@ -49,13 +50,15 @@ export async function simulate(paths: readonly string[], options: SimulateOption
   if (seed !== undefined) return showPath(files, seed, settings, options);
   const ttlWords = messageTtlMs === 0 ? [] : ['--message-ttl', options.messageTtl];
   const command = ['grevy', 'simulate', ...paths, ...ttlWords].map(shellWord).join(' ');
+  const bar = new ProgressBar('Simulating', options.json !== true);
+  const onProgress = (done: number): void => bar.count(done, count, 'path');
   const {
     findings,
     notReached,
     possibleOverlaps,
     processIds,
     paths: tried,
-  } = simulatePaths(files, { ...settings, paths: count });
+  } = await bar.during(() => simulatePaths(files, { ...settings, paths: count, onProgress }));
   const text = [
     reportText(findings, processIds, tried, command),
     ...possibleOverlaps.map(({ message }) => `Note: ${formatName(message)}`),
