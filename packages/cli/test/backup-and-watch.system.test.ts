@@ -11,12 +11,16 @@ import { ORDER_FILE } from '@grevy/test-support/models/order-file';
 const ORDER = readFileSync(ORDER_FILE, 'utf8');
 const folder = mkdtempSync(join(tmpdir(), 'grevy-commands-'));
 
+const STORE = {
+  ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
+  ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(folder, 'backups'),
+};
+
 const start = (...flags: string[]) =>
   startServer(['--data', join(folder, 'data'), '--no-read-model', ...flags], {
     ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '3',
     MANAGEMENT_ENDPOINT_BACKUPS_ENABLED: 'true',
-    ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
-    ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(folder, 'backups'),
+    ...STORE,
   });
 
 let server: RunningServer;
@@ -45,6 +49,28 @@ describe('grevy backup', () => {
     expect(await backup('create', '8')).toMatchObject({
       exitCode: 1,
       stderr: expect.stringContaining('must be higher'),
+    });
+  });
+
+  it('lists the same backups from the store that the settings name, without the server', async () => {
+    await backup('create');
+    const file = join(folder, 'application.yaml');
+    const listWith = (basePath: string) => {
+      const settings = { store: 'FILESYSTEM', filesystem: { basePath } };
+      writeFileSync(file, JSON.stringify({ 'zeebe.broker.data.backup': settings }));
+      return run('grevy', ['backup', 'list', '--config', file]);
+    };
+
+    expect(await listWith(join(folder, 'backups'))).toEqual(await backup('list'));
+    expect(await run('grevy', ['backup', 'list', '--json'], { env: STORE })).toEqual(
+      await backup('list', '--json'),
+    );
+    expect((await listWith(join(folder, 'other'))).stdout).toBe(
+      `There are no backups in ${join(folder, 'other')}.\n`,
+    );
+    expect(await listWith(file)).toMatchObject({
+      exitCode: 1,
+      stderr: expect.stringContaining('--management-address'),
     });
   });
 

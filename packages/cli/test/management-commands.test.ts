@@ -155,5 +155,6 @@ it('takes an address without a scheme, sends no empty token, and names the reaso
   );
   const { stderr } = await run('grevy', ['backup', 'list', '--management-address', new URL(url).host]);
   expect(stderr).toContain(`The management port is not reachable at ${url} (ECONNRESET).`);
+  expect(stderr).toContain('To read the store without a server, pass --config');
   expect(tokens).toEqual([undefined]);
 });

@@ -1,4 +1,5 @@
 /** `@grevy/server`: an embeddable server. Its settings are `@grevy/server/configuration`. */
+import type { readBackups as ReadBackups } from './backup/read-backups.js';
 import type { restoreBackup as RestoreBackup } from './backup/restore.js';
 import type { restoreHistory as RestoreHistory } from './backup/restore-history.js';
 import type { verifyBackup as VerifyBackup } from './backup/verify-backup.js';
@@ -23,6 +24,10 @@ export const startStandaloneGateway: typeof StartStandaloneGateway = async (...o
  */
 export const acceptLoss: typeof AcceptLoss = async (options) =>
   (await import('./cluster/accept-loss.js')).acceptLoss(options);
+
+/** Lists the backups of a store. The code in `backup/read-backups.ts` is loaded on first use. */
+export const readBackups: typeof ReadBackups = async (options) =>
+  (await import('./backup/read-backups.js')).readBackups(options);
 
 /** Restores a backup into an empty data directory. The code in `backup/restore.ts` is loaded on first use. */
 export const restoreBackup: typeof RestoreBackup = async (options) =>

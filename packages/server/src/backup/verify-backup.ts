@@ -10,8 +10,9 @@ import { spaceCheck } from '../read-model/start-read-model.js';
 import { copyDocuments, sourceOf, wholeBackup } from './backup-contents.js';
 import { readObject } from './backup-objects.js';
 import { importRecords } from './import-partition.js';
-import { backupInfos, type Manifest, readManifests } from './manifest.js';
+import type { Manifest } from './manifest.js';
 import { openBackupStore } from './open-backup-store.js';
+import { readBackups } from './read-backups.js';
 import { objectBytes, RestoreMeter } from './restore-meter.js';
 import type { RestoreOptions } from './restore-options.js';
 import { writeReadModel } from './restore-read-model.js';
@@ -42,9 +43,7 @@ export interface VerifiedBackup {
 export async function verifyBackup(options: VerifyOptions): Promise<VerifiedBackup> {
   const store = openBackupStore(options.backups);
   const backupId =
-    options.backupId ??
-    backupInfos(await readManifests(store, options.partitionCount)).find(({ state }) => state === 'COMPLETED')
-      ?.backupId;
+    options.backupId ?? (await readBackups(options)).find(({ state }) => state === 'COMPLETED')?.backupId;
   if (backupId === undefined) throw new Error('The store has no completed backup.');
   const manifests = await wholeBackup(store, backupId, options.partitionCount);
   const reservedBytes = (await isOnSameDisk(tmpdir(), options.dataDirectory)) ? options.reservedBytes : 0;

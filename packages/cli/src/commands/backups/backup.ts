@@ -10,7 +10,7 @@ import { formatDate } from '../../terminal/format-date.js';
 import { tableText, type Column } from '../../terminal/table.js';
 import { formatMissingPeriod, formatMissingPeriods } from '../history/format-missing-history.js';
 
-interface BackupOptions extends ManagementOptions, OutputOptions {}
+export interface BackupOptions extends ManagementOptions, OutputOptions {}
 
 interface CreateBackupOptions extends BackupOptions {
   readonly wait: boolean;
@@ -23,7 +23,7 @@ interface Backup {
   readonly failureReason?: string;
   readonly missingHistory?: readonly MissingHistory[];
   readonly progress?: { readonly doneBytes: number; readonly totalBytes: number };
-  readonly details: readonly { readonly createdAt?: string }[];
+  readonly details: readonly { readonly createdAt?: string | undefined }[];
 }
 
 const BACKUPS = '/actuator/backups';
@@ -65,10 +65,19 @@ export async function createBackup(id: string | undefined, options: CreateBackup
   printResult(options, text, backup);
 }
 
-export async function listBackups(options: BackupOptions): Promise<void> {
-  const backups = await managementRequest<readonly Backup[]>(options, 'GET', BACKUPS);
-  const text = backups.length === 0 ? 'There are no backups.' : tableText(COLUMNS, backups, lineWidth());
-  printResult(options, text, backups);
+export async function listBackupsOfServer(options: BackupOptions): Promise<void> {
+  const backups = await managementRequest<readonly Backup[]>(options, 'GET', BACKUPS).catch(
+    (error: unknown) => {
+      if (error instanceof CommandFailure)
+        error.message += "\nTo read the store without a server, pass --config with the brokers' settings.";
+      throw error;
+    },
+  );
+  printBackups(backups, options, 'There are no backups.');
+}
+
+export function printBackups(backups: readonly Backup[], options: OutputOptions, ifNone: string): void {
+  printResult(options, backups.length === 0 ? ifNone : tableText(COLUMNS, backups, lineWidth()), backups);
 }
 
 /**

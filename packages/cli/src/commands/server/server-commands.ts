@@ -76,7 +76,7 @@ export function addServerCommands(program: Command): void {
     .description('Run a gateway in front of the brokers of a cluster until Ctrl-C. It stores no data.')
     .option(
       '--contact-points <list>',
-      'host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default 127.0.0.1:26502)',
+      "host:port of brokers, with their internal port (ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS, default: the brokers' contact points, or 127.0.0.1:26502)",
     )
     .action(async (options: StartOptions) => {
       const { start } = await import('./start.js');
@@ -84,7 +84,7 @@ export function addServerCommands(program: Command): void {
     });
   addConnectorsCommand(program);
   addClusterCommands(program);
-  addBackupCommands(program).option(...CONFIG);
+  for (const command of addBackupCommands(program)) command.option(...CONFIG);
   program
     .command('restore')
     .summary('Restore a backup')
