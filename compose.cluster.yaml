@@ -27,12 +27,16 @@ x-broker-settings: &broker-settings
 x-gateway: &gateway
   image: grevy
   depends_on: [broker-0]
+  stop_grace_period: 60s
+  # Containers call the name `gateway`, which leads to both gateways, so they keep working while one of them restarts.
+  networks: { default: { aliases: [gateway] } }
   environment:
     <<: *secret
     ZEEBE_STANDALONE_GATEWAY: 'true'
     ZEEBE_GATEWAY_CLUSTER_INITIALCONTACTPOINTS: broker-0:26502,broker-1:26502,broker-2:26502
     # The REST API listens on 127.0.0.1 by default, where nothing outside the container could reach it.
     GREVY_REST_HOST: 0.0.0.0
+    GREVY_REST_HOSTNAMES: gateway
 
 services:
   broker-0:
@@ -65,9 +69,9 @@ services:
     entrypoint: [grevy, connectors]
     # The image's health check calls port 9600, so the connectors have to open their management port there.
     command: [--webhook-host=0.0.0.0, --management-port=9600]
-    depends_on: [gateway-0]
+    depends_on: [gateway-0, gateway-1]
     environment:
-      ZEEBE_ADDRESS: gateway-0:26500
+      ZEEBE_ADDRESS: gateway:26500
       ZEEBE_INSECURE_CONNECTION: 'true'
       # For each {{secrets.NAME}} in your models, add a variable SECRET_NAME with the secret's value.
     ports:

@@ -1,4 +1,4 @@
-// A real Traefik reads the Ingresses and Services that the chart renders from the values of its guide, and routes to a real server.
+// A real Traefik reads the Ingresses and Services that the chart renders from the values of its guide, and routes to real servers.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -10,11 +10,14 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
 import { ROOT } from '@grevy/test-support/install/archives';
 import { taskProcess } from '@grevy/test-support/models/task-process';
+import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
-import { freePort } from '@grevy/test-support/network/free-port';
+import { freePorts } from '@grevy/test-support/network/free-port';
 import { startListener } from '@grevy/test-support/processes/listener';
 import { readText } from '@grevy/test-support/repository/repository';
 import { startServer } from '@grevy/test-support/server/running-server';
+import { startTwoGateways } from '@grevy/test-support/cluster/two-gateways';
+import { expectUnnoticed } from '@grevy/test-support/cluster/unretried-load';
 import { startListingApi } from './kubernetes/listing-api.js';
 
 const HELM = process.env['GREVY_HELM'] ?? 'helm';
@@ -34,14 +37,34 @@ function render(values: string) {
   return parseAllDocuments(rendered).flatMap((document) => document.toJS() ?? []);
 }
 
-/** Kubernetes would derive this object from the Service and its pods. */
-const endpointsOf = ({ metadata: { name }, spec }, podPorts) => ({
-  kind: 'EndpointSlice',
-  metadata: { name, labels: { 'kubernetes.io/service-name': name } },
-  addressType: 'IPv4',
-  endpoints: [{ addresses: ['127.0.0.1'], conditions: { ready: true, serving: true } }],
-  ports: spec.ports.map((port) => ({ name: port.name, port: podPorts[port.targetPort] ?? 1 })),
-});
+let resourceVersion = 1;
+
+/** Kubernetes would derive these objects from the Services and a pod. Each server has slices of its own, because the ports differ. */
+const endpointsOf = (objects, { address, port, restAddress }, isReady = true) =>
+  objects
+    .filter(({ kind, spec }) => kind === 'Service' && spec.clusterIP !== 'None')
+    .map(({ metadata: { name }, spec }) => ({
+      apiVersion: 'discovery.k8s.io/v1',
+      kind: 'EndpointSlice',
+      metadata: {
+        name: `${name}-${port}`,
+        namespace: 'default',
+        resourceVersion: String(++resourceVersion),
+        labels: { 'kubernetes.io/service-name': name },
+      },
+      addressType: 'IPv4',
+      endpoints: [{ addresses: [address.split(':')[0]], conditions: { ready: isReady, serving: isReady } }],
+      ports: spec.ports.map((each) => ({
+        name: each.name,
+        port: { grpc: port, http: Number(restAddress.split(':')[1]) }[each.targetPort] ?? 1,
+      })),
+    }));
+
+const INGRESS_CLASS = {
+  kind: 'IngressClass',
+  metadata: { name: 'traefik' },
+  spec: { controller: 'traefik.io/ingress-controller' },
+};
 
 function secretOf(name: string, { cert, key }) {
   const [certificate, privateKey] = [cert, key].map((pem) => pem.toString('base64'));
@@ -52,13 +75,17 @@ function secretOf(name: string, { cert, key }) {
   };
 }
 
-async function startTraefik(objects): Promise<number> {
+async function startTraefik(objects) {
   const api = await startListingApi(
     objects.map((object) => ({ ...object, metadata: { ...object.metadata, namespace: 'default' } })),
   );
   onTestFinished(api.stop);
-  const port = await freePort();
+  const [port, apiPort] = await freePorts(2);
   const args = [
+    `--entrypoints.traefik.address=127.0.0.1:${apiPort}`,
+    '--entrypoints.traefik.transport.lifecycle.gracetimeout=1s',
+    '--entrypoints.websecure.asdefault=true',
+    '--api.insecure=true',
     `--entrypoints.websecure.address=127.0.0.1:${port}`,
     '--entrypoints.websecure.http.tls=true',
     '--entrypoints.websecure.transport.lifecycle.gracetimeout=1s',
@@ -69,7 +96,8 @@ async function startTraefik(objects): Promise<number> {
   ];
   // With an empty environment, Traefik finds the configuration of no real cluster.
   onTestFinished(await startListener(TRAEFIK, args, port, { PATH: process.env['PATH'] }));
-  return port;
+  const routes = async () => (await fetch(`http://127.0.0.1:${apiPort}/api/http/services`)).text();
+  return { port, routes, modify: api.modify };
 }
 
 describe.skipIf(!hasTools)('the Helm chart behind Traefik', () => {
@@ -95,16 +123,11 @@ describe.skipIf(!hasTools)('the Helm chart behind Traefik', () => {
       }),
     });
     onTestFinished(async () => void (await server.stop()));
-    const podPorts = { grpc: server.port, http: Number(server.restAddress.split(':')[1]) };
     const objects = render(blockWith(values));
-    const port = await startTraefik([
+    const { port } = await startTraefik([
       ...objects,
-      ...objects.filter(({ kind }) => kind === 'Service').map((service) => endpointsOf(service, podPorts)),
-      {
-        kind: 'IngressClass',
-        metadata: { name: 'traefik' },
-        spec: { controller: 'traefik.io/ingress-controller' },
-      },
+      ...endpointsOf(objects, server),
+      INGRESS_CLASS,
       secretOf('grevy-public-tls', outer),
       secretOf('grevy-tls', inner),
       parse(blockWith('kind: ServersTransport')),
@@ -134,4 +157,53 @@ describe.skipIf(!hasTools)('the Helm chart behind Traefik', () => {
     });
     expect(JSON.parse(String(variables))).toEqual({ isDone: true });
   });
+
+  it.skipIf(NATS_SERVER === undefined)(
+    'fails no call and repeats no job while the gateways restart in turn',
+    async () => {
+      const directory = mkdtempSync(join(tmpdir(), 'grevy-traefik-'));
+      onTestFinished(() => rmSync(directory, { recursive: true }));
+      const certificate = makeCertificate(join(directory, 'tls'), { host: `DNS:localhost,DNS:${GRPC_HOST}` });
+      const { gateways, restart } = await startTwoGateways({ GREVY_NETWORK_TRUSTEDPROXIES: '127.0.0.1' });
+      const objects = render(
+        blockWith('# Values for Traefik').replace(`host: ${WEB_HOST}`, 'host: localhost'),
+      );
+      const { port, routes, modify } = await startTraefik([
+        ...objects,
+        ...gateways.flatMap((gateway) => endpointsOf(objects, gateway)),
+        INGRESS_CLASS,
+        secretOf('grevy-public-tls', certificate),
+      ]);
+      const isRouted = async ({ address }) => (await routes()).includes(address);
+      for (const gateway of gateways) await expect.poll(() => isRouted(gateway), SOON).toBe(true);
+      const settings = {
+        caCertificateFile: join(directory, 'tls/certificate.pem'),
+        retry: false,
+        environment: {},
+      };
+      const clients = [
+        new GrevyClient({ ...settings, address: `grpcs://127.0.0.1:${port}`, authority: GRPC_HOST }),
+        new GrevyClient({
+          ...settings,
+          address: `grpcs://localhost:${port}`,
+          restAddress: `https://localhost:${port}`,
+        }),
+      ];
+      onTestFinished(async () => void (await Promise.all(clients.map((client) => client.close()))));
+      /** A deleted pod leaves the endpoints, and its `preStop` hook gives Traefik the time to notice that. */
+      const report = async (gateway, isReady: boolean) => {
+        endpointsOf(objects, gateway, isReady).forEach(modify);
+        await expect.poll(() => isRouted(gateway), SOON).toBe(isReady);
+      };
+
+      await expectUnnoticed(clients, async (progress) => {
+        for (const [index, gateway] of gateways.entries()) {
+          await report(gateway, false);
+          await progress();
+          await restart(index);
+          await report(gateway, true);
+        }
+      });
+    },
+  );
 });

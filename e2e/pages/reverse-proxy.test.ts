@@ -13,7 +13,7 @@ import { startServer } from '@grevy/test-support/server/running-server';
 import { hasOpenssl, makeCertificate } from '@grevy/test-support/network/certificates';
 import { CHROMIUM, MonitorBrowser } from '@grevy/test-support/browser/browser';
 import { button, heading } from './office.js';
-import { blockOfGuide, PROXIES } from './proxies.js';
+import { blockOfGuide, PROXIES } from '@grevy/test-support/network/proxies';
 import {
   CLIENT_ID,
   CLIENT_SECRET,
@@ -67,7 +67,9 @@ async function startSite(proxy, settingsFile, environment, issuerUrl = undefined
   const { cert } = makeCertificate(join(directory, 'tls'), { host: 'DNS:localhost,IP:127.0.0.1' });
   const port = await freePort();
   const address = `127.0.0.1:${port}`;
-  const settings = blockOfGuide(`yaml\n# ${settingsFile}`).replace('example.com', address);
+  const settings = blockOfGuide(`yaml\n# ${settingsFile}`)
+    .replace('example.com', address)
+    .replace('10.0.0.10', '127.0.0.1');
   await writeFile(join(directory, settingsFile), settings);
   const server = await startServer(
     ['--data', join(directory, 'data'), '--config', join(directory, settingsFile)],
@@ -78,7 +80,7 @@ async function startSite(proxy, settingsFile, environment, issuerUrl = undefined
     },
   );
   const stripsPrefix = !settings.includes('context-path');
-  const stopProxy = await proxy.start(join(directory, 'tls'), port, server, { stripsPrefix });
+  const { stop: stopProxy } = await proxy.start(join(directory, 'tls'), port, [server], { stripsPrefix });
   const url = `https://${address}/grevy`;
   const browser = await MonitorBrowser.start(address, issuerUrl, url);
   const stop = async () => {

@@ -20,6 +20,7 @@ interface Service {
   readonly command?: readonly string[];
   readonly environment: Record<string, string | number>;
   readonly ports?: readonly string[];
+  readonly networks?: { readonly default: { readonly aliases: readonly string[] } };
   readonly volumes?: readonly string[];
 }
 
@@ -49,8 +50,12 @@ it.each(COMPOSE_FILES)('runs the connectors of %s against its gateway, with flag
   const services = new Map(servicesOf(file));
   const { entrypoint, command = [], environment, ports = [] } = services.get('connectors');
   const [host, port] = String(environment['ZEEBE_ADDRESS']).split(':');
-  const { server } = load(services.get(host).environment);
+  const gateways = [...services].filter(
+    ([name, { networks }]) => name === host || networks?.default.aliases.includes(host),
+  );
+  const { server } = load(gateways[0][1].environment);
 
+  expect(gateways).toHaveLength(file === 'compose.yaml' ? 1 : 2);
   expect(entrypoint).toEqual(['grevy', 'connectors']);
   for (const flag of command)
     expect(readText('packages/cli/src/connectors/connector-options.ts')).toContain(`${flag.split('=')[0]} <`);
