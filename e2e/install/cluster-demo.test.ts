@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
+import { GrevyClient } from '@grevy/client';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { archiveOf, mockMirror, PINNED_VERSION, programOf } from '@grevy/test-support/nats/mock-mirror';
 import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
@@ -81,6 +82,20 @@ describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')(
       expect(servers.map(({ name }) => name)).toEqual(['broker-0', 'broker-1', 'broker-2', 'gateway']);
       expect((await fetch(clusterPage)).status).toBe(200);
 
+      // The program of the guides needs no deployment, and gets the demo's load.
+      const client = new GrevyClient({ address, restAddress, retry: false, environment: {} });
+      onTestFinished(() => client.close());
+      const charged = [];
+      expect(events('worker')).toEqual([]);
+      const worker = client.openWorker({
+        type: 'charge-card',
+        autoComplete: true,
+        handler: ({ key }) => void charged.push(key),
+      });
+      await client.createProcessInstanceWithResult({ bpmnProcessId: 'order', variables: { total: 10 } });
+      await awaited(() => latest()?.yourJobs > 1);
+      expect(events('worker')).toMatchObject([{ isConnected: true }]);
+
       for (const round of [0, 1, 2]) {
         const reports = events('status').length;
         await awaited(() => events('status').length > reports && !latest().leaders.includes(null));
@@ -92,6 +107,9 @@ describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')(
       }
       const { started } = latest();
       await awaited(() => latest().started > started && latest().completed >= latest().started);
+      await worker.close();
+      await awaited(() => latest().yourJobs >= charged.length);
+      expect(latest().yourJobs).toBe(charged.length);
       expect(events('notice')).toEqual([]);
       expect(latest()).toMatchObject({ failedCalls: 0, jobsRunTwice: 0 });
       expect(readFileSync(join(directory, 'records-0.jsonl'), 'utf8')).toContain('order-fulfillment');
@@ -125,7 +143,7 @@ describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')(
     });
 
     it.skipIf(!hasTerminals)(
-      'on a terminal, kills a leader and brings it back by keys, and ends at Ctrl-C',
+      'on a terminal, kills a leader, loses a machine and brings both back by keys, and ends at Ctrl-C',
       async () => {
         const { env } = await newUser();
         const command = `exec ${[...DEMO, ...FREE_PORTS].map((word) => `'${word}'`).join(' ')}`;
@@ -145,11 +163,26 @@ describe.skipIf(NATS_SERVER === undefined || process.platform !== 'linux')(
         await awaited(() => leader() !== first);
         await press('k', `Press b first, to bring broker-${first} back.`);
         await press('b', `broker-${first} is back`);
+
+        const directory = /Settings +(.*)\/\*\.yaml/.exec(printed.stdout)[1];
+        const frozen = () =>
+          processesIn(directory).filter((pid) =>
+            /^State:\tT/m.test(readFileSync(`/proc/${pid}/status`, 'utf8')),
+          );
+        const done = () => Number([...printed.stdout.matchAll(/done (\d+)\//g)].at(-1)[1]);
+        await press('m', 'Freezing');
+        const [, lost] = /Freezing broker-(\d)/.exec(printed.stdout);
+        await awaited(() => frozen().length === 2 && leader() !== lost);
+        const doneBefore = done();
+        await awaited(() => done() > doneBefore + 8);
+        child.stdin.write('b');
+        await awaited(() => printed.stdout.split('Freezing')[1].includes(`broker-${lost} is back`));
+        expect(frozen()).toEqual([]);
         child.stdin.write('\u0003');
 
         expect(await closed).toEqual([0, null]);
         expect(printed.stdout).toMatch(
-          /started \d+ {2}completed \d+ {2}failed 0 {2}twice 0 {2}max pause \S+ s\s+$/,
+          /done \d+\/\d+ {2}failed 0 {2}twice 0 {2}max pause \S+ s {2}yours 0\s+$/,
         );
         expect(remainsOf(env)).toEqual([]);
       },

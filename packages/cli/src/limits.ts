@@ -170,6 +170,8 @@ export const CLUSTER_DEMO = {
   jobTimeoutMs: 20_000,
   startTimeoutMs: 120_000,
   pollMs: 250,
+  /** How often the demo looks for the user's own worker, and counts its jobs. */
+  workerPollMs: 1_000,
   /** How often the figures are printed if there is no terminal to redraw them on. */
   reportIntervalMs: 2_000,
   /** How long a killed server stays down if there is no terminal on which a key brings it back. */

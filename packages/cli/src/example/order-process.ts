@@ -74,3 +74,6 @@ export const ORDER_PROCESS = `<?xml version="1.0" encoding="UTF-8"?>
   </bpmndi:BPMNDiagram>
 </bpmn:definitions>
 `;
+
+/** The text that `grevy example` prints. It declares no encoding, because the shell chooses one: `>` in Windows PowerShell writes UTF-16. */
+export const PRINTED_ORDER_PROCESS = ORDER_PROCESS.replace(' encoding="UTF-8"', '');

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LEAVE_REQUEST_FILES } from '../../example/leave-request.js';
-import { ORDER_PROCESS } from '../../example/order-process.js';
+import { PRINTED_ORDER_PROCESS } from '../../example/order-process.js';
 import { CommandFailure } from '../../terminal/failure.js';
 import { formatLines } from '../../terminal/format-text.js';
 
@@ -13,8 +13,7 @@ import { formatLines } from '../../terminal/format-text.js';
  */
 export async function example(folder: string | undefined): Promise<void> {
   if (folder === undefined) {
-    // The encoding declaration is removed, because the shell chooses the encoding: `>` in Windows PowerShell writes UTF-16.
-    process.stdout.write(ORDER_PROCESS.replace(' encoding="UTF-8"', ''));
+    process.stdout.write(PRINTED_ORDER_PROCESS);
     return;
   }
   const files = Object.entries(LEAVE_REQUEST_FILES).map(([name, text]) => ({

@@ -15,6 +15,7 @@ import { addressesOf, DemoDisplay, type Leaders } from './demo-display.js';
 import { BROKER_COUNT } from './demo-settings.js';
 import { MeasuredLoad } from './measured-load.js';
 import { Outages } from './outages.js';
+import { OwnWorker } from './own-worker.js';
 import { pollUntil } from './poll-until.js';
 
 export async function clusterDemo(
@@ -68,8 +69,10 @@ async function run(cluster: DemoCluster, display: DemoDisplay, stopped: AbortSig
     );
     if (!hasLeaders) throw new CommandFailure('The gateway has not found a leader for every partition.');
     await load.open();
+    const worker = await OwnWorker.deploy(client);
     orders = setInterval(() => {
       void load.placeOrder();
+      if (worker.isConnected) worker.placeOrder().catch((error: unknown) => load.countFailure(error));
       if (!load.hasPlacedAll) return;
       clearInterval(orders);
       display.notice(`The demo has placed its ${CLUSTER_DEMO.maxOrders} orders. The cluster goes on.`);
@@ -84,8 +87,15 @@ async function run(cluster: DemoCluster, display: DemoDisplay, stopped: AbortSig
     display.welcome(cluster);
     const outages = new Outages(cluster, display, stopped);
     if (display.isInteractive) outages.readKeys(() => leaders[0]);
+    void follow(
+      worker,
+      (isConnected) => {
+        if (!load.hasPlacedAll) display.worker(isConnected);
+      },
+      stopped,
+    );
     for (;;) {
-      display.status(leaders, load.figures);
+      display.status(leaders, { ...load.figures, yourJobs: worker.completedJobs });
       await delay(CLUSTER_DEMO.pollMs, undefined, { signal: stopped });
       leaders = await leadersOf(client, stopped);
       stopped.throwIfAborted();
@@ -95,6 +105,20 @@ async function run(cluster: DemoCluster, display: DemoDisplay, stopped: AbortSig
     // The close is not awaited, because it waits for calls to a broker that may be down. They end with the gateway.
     client.close().catch(() => undefined);
   }
+}
+
+/** Follows the user's worker until the demo is stopped. It runs beside the live line, because a search waits during a failover. */
+async function follow(
+  worker: OwnWorker,
+  onChange: (isConnected: boolean) => void,
+  stopped: AbortSignal,
+): Promise<void> {
+  do {
+    const wasConnected = worker.isConnected;
+    // If a search fails, the figures stay as they are until the next one.
+    await worker.refresh().catch(() => undefined);
+    if (worker.isConnected !== wasConnected && !stopped.aborted) onChange(worker.isConnected);
+  } while (await delay(CLUSTER_DEMO.workerPollMs, true, { signal: stopped }).catch(() => false));
 }
 
 async function leadersOf(client: GrevyClient, signal: AbortSignal): Promise<Leaders> {

@@ -7,6 +7,7 @@ import type { DemoCluster } from './demo-cluster.js';
 import { USUAL_PORTS } from './demo-ports.js';
 import type { GatewayPorts } from './demo-settings.js';
 import type { MeasuredLoad } from './measured-load.js';
+import { EXAMPLE_JOB_TYPE } from './own-worker.js';
 import type { ServerProcess } from './server-process.js';
 
 /** The node ID of each partition's leader, or null while the gateway knows none. */
@@ -40,7 +41,7 @@ export class DemoDisplay {
     const isUsual = cluster.port === USUAL_PORTS.port && cluster.restPort === USUAL_PORTS.restPort;
     const flags = isUsual ? '' : ` --address ${address} --rest-address ${restAddress}`;
     const killing = this.isInteractive
-      ? 'Press k to kill the leader of partition 1, and b to bring it back.'
+      ? 'Press k to kill the leader of partition 1, m to lose its whole machine,\nand b to bring it back.'
       : `Kill a broker with "kill -9 PID". It comes back after ${CLUSTER_DEMO.restartPauseMs / 1000} seconds.`;
     const text = `
 The cluster is running: ${clusterPage}
@@ -53,8 +54,11 @@ The cluster is running: ${clusterPage}
   Your worker  npx grevy env${flags} -- COMMAND
 
 The demo starts ${1000 / CLUSTER_DEMO.orderIntervalMs} instances a second and never retries a call. Its figures are
-the leader of each partition, the started and completed instances, the failed
+the leader of each partition, the completed and started instances, the failed
 calls, the jobs that ran twice, and the longest pause of an instance.
+
+It has deployed the process order, and starts that too once your worker asks
+for ${EXAMPLE_JOB_TYPE} jobs. The last figure counts the jobs that your worker completes.
 
 ${killing}
 Ctrl-C stops the demo and deletes its files.
@@ -62,14 +66,21 @@ Ctrl-C stops the demo and deletes its files.
     this.#print(text, { event: 'ready', address, restAddress, clusterPage, directory, servers });
   }
 
-  status(leaders: Leaders, figures: MeasuredLoad['figures']): void {
+  status(leaders: Leaders, figures: MeasuredLoad['figures'] & { readonly yourJobs: number }): void {
     const text =
-      `Leaders ${leaders.map((nodeId) => nodeId ?? '-').join(' ')}  started ${figures.started}  completed ${figures.completed}  ` +
-      `failed ${figures.failedCalls}  twice ${figures.jobsRunTwice}  max pause ${(figures.longestPauseMs / 1000).toFixed(1)} s`;
+      `Leaders ${leaders.map((nodeId) => nodeId ?? '-').join(' ')}  done ${figures.completed}/${figures.started}  failed ${figures.failedCalls}  ` +
+      `twice ${figures.jobsRunTwice}  max pause ${(figures.longestPauseMs / 1000).toFixed(1)} s  yours ${figures.yourJobs}`;
     this.#line.show(text);
     if (this.isInteractive || performance.now() - this.#reportedMs < CLUSTER_DEMO.reportIntervalMs) return;
     this.#reportedMs = performance.now();
     this.#print(text, { event: 'status', leaders, ...figures });
+  }
+
+  worker(isConnected: boolean): void {
+    const text = isConnected
+      ? `Your worker asks for ${EXAMPLE_JOB_TYPE} jobs, so the demo starts instances of order.`
+      : 'Your worker has stopped asking for jobs, so the demo starts no more instances of order.';
+    this.#print(text, { event: 'worker', isConnected });
   }
 
   down(server: ServerProcess): void {

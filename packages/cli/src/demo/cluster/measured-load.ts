@@ -9,6 +9,8 @@ import { payOrder, placeOrder } from '../orders.js';
 
 /** The demo's job types get this prefix, so that its workers take no job of a model that the user deploys. */
 const PREFIX = 'demo-';
+export const DEMO_JOB_TYPES = [`${PREFIX}send-invoice`, `${PREFIX}ship-parcel`] as const;
+const [SEND_INVOICE, SHIP_PARCEL] = DEMO_JOB_TYPES;
 /** An order that needs no review and raises no incident. */
 const ORDER = { product: 'Desk lamp', total: 39, customerType: 'returning', postcode: '10115' } as const;
 
@@ -37,10 +39,10 @@ export class MeasuredLoad {
       content: Buffer.from(String(content).replaceAll('taskDefinition type="', `$&${PREFIX}`)),
     }));
     await this.client.deployResource({ resources });
-    this.#openWorker('send-invoice', false, async (orderId) => {
+    this.#openWorker(SEND_INVOICE, false, async (orderId) => {
       await this.#call(orderId, payOrder(this.client, orderId));
     });
-    this.#openWorker('ship-parcel', true, (orderId) => {
+    this.#openWorker(SHIP_PARCEL, true, (orderId) => {
       if (this.#lastStepMs.delete(orderId)) this.figures.completed += 1;
     });
   }
@@ -55,13 +57,18 @@ export class MeasuredLoad {
     if (await this.#call(orderId, placeOrder(this.client, { ...ORDER, orderId }))) this.figures.started += 1;
   }
 
+  countFailure(error: unknown): void {
+    this.figures.failedCalls += 1;
+    this.onFailure(error);
+  }
+
   #openWorker(type: string, stream: boolean, afterwards: (orderId: string) => Promise<void> | void): void {
     this.client.openWorker({
-      type: PREFIX + type,
+      type,
       name: 'demo',
       stream,
       timeoutMs: CLUSTER_DEMO.jobTimeoutMs,
-      onError: (error) => this.#failed(error),
+      onError: (error) => this.countFailure(error),
       handler: async ({ key }, { variables }) => {
         const orderId = orderIdOf(variables);
         this.#step(orderId);
@@ -79,16 +86,11 @@ export class MeasuredLoad {
       await call;
       return true;
     } catch (error) {
-      this.#failed(error);
+      this.countFailure(error);
       return false;
     } finally {
       this.#step(orderId);
     }
-  }
-
-  #failed(error: unknown): void {
-    this.figures.failedCalls += 1;
-    this.onFailure(error);
   }
 
   #step(orderId: string): void {

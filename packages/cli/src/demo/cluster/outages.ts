@@ -29,20 +29,31 @@ export class Outages {
     stdin.on('data', (keys: string) => {
       // In raw mode, the terminal sends Ctrl-C as a key instead of a signal.
       if (keys.includes(CTRL_C)) process.kill(process.pid, 'SIGINT');
-      else if (/^k$/i.test(keys)) this.#kill(firstLeader());
+      else if (/^k$/i.test(keys)) this.#dispensable(firstLeader())?.kill();
+      else if (/^m$/i.test(keys)) this.#loseMachine(firstLeader());
       else if (/^b$/i.test(keys)) this.#bringAllBack();
     });
     this.stopped.addEventListener('abort', () => stdin.setRawMode(false).pause());
   }
 
-  /** Kills a broker only while all servers are ready, because three replicas tolerate the loss of one. */
-  #kill(nodeId: number | null | undefined): void {
+  #loseMachine(nodeId: number | null | undefined): void {
+    const broker = this.#dispensable(nodeId);
+    if (broker === undefined) return;
+    this.display.notice(
+      `Freezing ${broker.name} with its nats-server. NATS takes some seconds to elect leaders.`,
+    );
+    broker.loseMachine();
+  }
+
+  /** Returns a broker only while all servers are ready, because three replicas tolerate the loss of one. Otherwise it says why not. */
+  #dispensable(nodeId: number | null | undefined): ServerProcess | undefined {
     const missing = this.#servers.find(({ state }) => state !== 'ready');
     const leader = this.cluster.brokers.find((broker) => broker.nodeId === nodeId);
     if (missing?.state === 'down') this.display.notice(`Press b first, to bring ${missing.name} back.`);
     else if (missing !== undefined) this.display.notice(`Wait until ${missing.name} is back.`);
     else if (leader === undefined) this.display.notice('Partition 1 has no leader at the moment.');
-    else leader.kill();
+    else return leader;
+    return undefined;
   }
 
   #bringAllBack(): void {

@@ -12,14 +12,16 @@ import { pollUntil } from './poll-until.js';
 
 /** The only variables that a server inherits, because many others are settings. */
 const INHERITED = /^(PATH|HOME|TZ|LANG|XDG_CACHE_HOME|LD_LIBRARY_PATH)$/;
+const NATS_PID_FILE = '/nats/server.pid';
 
 export class ServerProcess {
   state: 'down' | 'starting' | 'ready' = 'down';
-  /** Is called when the process has ended after it was ready. */
+  /** Is called when the process has ended after it was ready, or its machine is lost. */
   onExit: (() => void) | undefined;
   /** The name of the server's settings file and log, without the extension. */
   readonly name: string;
   #child: ChildProcess | undefined;
+  #isFrozen = false;
 
   /**
    * Describes a server, without starting it.
@@ -46,17 +48,17 @@ export class ServerProcess {
    * @throws CommandFailure if it exits or does not become ready
    */
   async start(stopped: AbortSignal): Promise<void> {
+    if (this.#isFrozen) await this.#endFrozenProcesses();
     stopped.throwIfAborted();
     const child = this.#spawn();
     await once(child, 'spawn');
-    const hasEnded = (): boolean => (child.exitCode ?? child.signalCode) !== null;
-    const isInTime = await pollUntil(async () => hasEnded() || (await this.#isReady(stopped)), stopped);
-    if (isInTime && !hasEnded()) {
+    const isInTime = await pollUntil(async () => hasEnded(child) || (await this.#isReady(stopped)), stopped);
+    if (isInTime && !hasEnded(child)) {
       this.state = 'ready';
       return;
     }
     const lines = readFileSync(this.#path('.log'), 'utf8').trimEnd().split('\n');
-    const problem = hasEnded() ? 'has ended during its start' : 'has not become ready';
+    const problem = hasEnded(child) ? 'has ended during its start' : 'has not become ready';
     this.kill();
     throw new CommandFailure(
       `${this.name} ${problem}. Its log ends with:\n${lines.slice(-CLUSTER_DEMO.shownLogLines).join('\n')}`,
@@ -65,6 +67,32 @@ export class ServerProcess {
 
   kill(): void {
     this.#child?.kill('SIGKILL');
+  }
+
+  /** Freezes the broker and its `nats-server`. Unlike a killed process, a lost machine does not even close its connections. */
+  loseMachine(): void {
+    this.#signalMachine('SIGSTOP');
+    this.#isFrozen = true;
+    this.state = 'down';
+    this.onExit?.();
+  }
+
+  async #endFrozenProcesses(): Promise<void> {
+    this.#isFrozen = false;
+    this.state = 'starting';
+    this.#signalMachine('SIGKILL');
+    rmSync(this.#path(NATS_PID_FILE), { force: true });
+    if (this.#child !== undefined && !hasEnded(this.#child)) await once(this.#child, 'exit');
+  }
+
+  #signalMachine(signal: NodeJS.Signals): void {
+    this.#child?.kill(signal);
+    try {
+      const pid = Number(readFileSync(this.#path(NATS_PID_FILE), 'utf8'));
+      if (pid > 0) process.kill(pid, signal);
+    } catch {
+      // Somebody has ended that nats-server already.
+    }
   }
 
   #spawn(): ChildProcess {
@@ -87,7 +115,7 @@ export class ServerProcess {
     return child.once('exit', (code) => {
       withdraw();
       // A broker that has stopped cleanly has stopped its nats-server too, whose process ID may be reused from now on.
-      if (code === 0) rmSync(this.#path('/nats/server.pid'), { force: true });
+      if (code === 0) rmSync(this.#path(NATS_PID_FILE), { force: true });
       const wasReady = this.state === 'ready';
       this.state = 'down';
       if (wasReady) this.onExit?.();
@@ -106,4 +134,8 @@ export class ServerProcess {
   #path(suffix: string): string {
     return join(this.directory.path, this.name + suffix);
   }
+}
+
+function hasEnded({ exitCode, signalCode }: ChildProcess): boolean {
+  return (exitCode ?? signalCode) !== null;
 }
