@@ -11,8 +11,8 @@ image:
 # The optional key `next-cluster-secret` rotates the cluster secret (docs/guides/cluster.md).
 existingSecret: ''
 
-# The name of a Secret whose key `ca.crt` has your private CA, as cert-manager writes it. Brokers trust this CA on the cluster port,
-# and the connectors trust it when they call the brokers. A renewed CA file is loaded without a restart.
+# The name of a Secret whose key `ca.crt` has your private CA, as cert-manager writes it. Brokers and gateways trust this CA on the
+# cluster port, and the connectors trust it when they call Grevy. A renewed CA file is loaded without a restart.
 # This value does not turn TLS on: do that in `settings` (docs/guides/kubernetes.md).
 caSecret: ''
 
@@ -31,9 +31,23 @@ storage:
   # Leave this empty to use the default storage class.
   className: ''
 
+# The resources of each broker.
 resources:
   requests: { cpu: 500m, memory: 1Gi }
   limits: { memory: 2Gi }
+
+# Standalone gateways serve the clients, so that a lost broker takes no call with it. They get the brokers' settings, env, volumes, labels,
+# annotations, probes and service account. With 0 replicas, or with a single broker, clients connect to the brokers.
+gateways:
+  replicas: 2
+  # Whether the Services lead to the gateways. Those of an existing Helm release move in the first upgrade that finds a gateway ready.
+  # Tools that only render the chart, such as Argo CD, cannot see that: set this to false until the new gateways are ready.
+  serveClients: true
+  resources:
+    requests: { cpu: 250m, memory: 512Mi }
+    limits: { memory: 1Gi }
+  # This replaces the default, which has the brokers' nodeAffinity, and prefers nodes without another gateway or a broker.
+  affinity: {}
 
 # Further settings of Grevy, written as in application.yaml. They override the settings that the chart generates.
 settings: {}
@@ -41,7 +55,7 @@ settings: {}
 # Further environment variables, as in a container's `env`.
 env: []
 
-# Further volumes of the brokers, such as certificates or a shared directory for backups.
+# Further volumes of the brokers and gateways, such as certificates or a shared directory for backups.
 extraVolumes: []
 extraVolumeMounts: []
 
@@ -55,7 +69,7 @@ affinity: {}
 topologySpreadConstraints:
   - { topologyKey: topology.kubernetes.io/zone, maxSkew: 1, whenUnsatisfiable: ScheduleAnyway }
 
-# This probe restarts a broker that does not respond at all. It does not restart a broker that only waits for the other brokers.
+# This probe restarts a broker or gateway that does not respond at all. It does not restart one that only waits for the brokers.
 livenessProbe:
   enabled: true
   periodSeconds: 20
@@ -139,7 +153,7 @@ monitoring:
   # Further labels on the PodMonitor, the PrometheusRule and the ConfigMap.
   labels: {}
 
-# The service account of the brokers.
+# The service account of the brokers and gateways.
 serviceAccount:
   create: false
   # If `create` is true, the name defaults to that of the Helm release. Otherwise it defaults to the namespace's default account.
@@ -167,5 +181,5 @@ securityContext:
 shutdownDelaySeconds: 5
 
 # Do not set this value. The chart uses it to reject the defaults of an older chart, which `helm upgrade --reuse-values` keeps.
-# Upgrade with `--reset-then-reuse-values` in that case. Raise it, here and in the schema, with each new default that is not empty.
+# Upgrade with `--reset-then-reuse-values` in that case. Raise it, here and in the schema, with each new default that the templates need.
 defaultsVersion: 2

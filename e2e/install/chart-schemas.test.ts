@@ -30,6 +30,7 @@ const EVERYTHING = [
   'service.type=LoadBalancer',
   'grpcService.annotations.a=b',
   'priorityClassName=high',
+  'affinity.nodeAffinity.preferredDuringSchedulingIgnoredDuringExecution[0].weight=1',
   'restore.backupId=1',
 ];
 
@@ -42,7 +43,7 @@ function decoded(...values: readonly string[]) {
 }
 
 describe.skipIf(!hasTools)('the objects of the Helm chart', { timeout: 900_000 }, () => {
-  const KINDS = ['ConfigMap', 'Job', 'PodDisruptionBudget', 'Service', 'StatefulSet'];
+  const KINDS = ['ConfigMap', 'Deployment', 'Job', 'PodDisruptionBudget', 'Service', 'StatefulSet'];
 
   it('are valid with the default values', () => {
     expect(decoded()).toEqual({ errors: '', kinds: KINDS });
@@ -51,7 +52,6 @@ describe.skipIf(!hasTools)('the objects of the Helm chart', { timeout: 900_000 }
   it('are valid with everything switched on', () => {
     const kinds = [
       ...KINDS,
-      'Deployment',
       'Ingress',
       'NetworkPolicy',
       'ServiceAccount',

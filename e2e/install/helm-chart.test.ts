@@ -3,7 +3,6 @@ import { execFile, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import { parse, parseAllDocuments } from 'yaml';
@@ -13,48 +12,35 @@ import { scriptWith } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
 import { ALERTS, DASHBOARD } from '@grevy/test-support/server/monitoring-queries';
 import { startListingApi } from './kubernetes/listing-api.js';
+import {
+  brokerPod,
+  CHART,
+  hasHelm,
+  HELM,
+  helm,
+  objectsIn,
+  REQUIRED,
+  sourcesOf,
+  template,
+} from './rendered-chart.js';
 
-const HELM = process.env['GREVY_HELM'] ?? 'helm';
-const CHART = fileURLToPath(new URL('../../container/chart', import.meta.url));
-const REQUIRED = ['--set', 'image.repository=registry.example.com/grevy', '--set', 'existingSecret=grevy'];
-/** What Kubernetes puts into the variables of the last pod. */
-const POD = {
-  'metadata.name': 'orders-2',
-  "metadata.labels['apps.kubernetes.io/pod-index']": '2',
-  'cluster-secret': 'a secret of the tests',
-  'next-cluster-secret': 'the next secret of the tests',
-  'management-token': 'a-token-of-the-tests',
-  'admin-password': 'a password of the tests',
-  'connectors-password': 'another password of the tests',
-};
+const POD = brokerPod(2);
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-chart-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const helm = (...args: string[]) => spawnSync(HELM, args, { encoding: 'utf8' });
-const template = (...args: string[]) => helm('template', 'orders', CHART, '--namespace', 'shop', ...args);
-
 function render(...values: string[]) {
-  const { stdout, stderr } = template(...REQUIRED, ...values);
-  expect(stderr).toBe('');
-  const objects = parseAllDocuments(stdout).map((document) => document.toJS());
-  const ofKind = (kind: string) => objects.filter((object) => object?.kind === kind);
-  const pod = ofKind('StatefulSet')[0].spec.template.spec;
-  const [container] = pod.containers;
-  const variables = container.env.map(({ name, value, valueFrom }) => [
-    name,
-    value ?? POD[valueFrom.fieldRef?.fieldPath ?? valueFrom.secretKeyRef.key],
-  ]);
+  const { ofKind, named } = objectsIn(template(...REQUIRED, ...values));
+  const [brokers] = ofKind('StatefulSet');
+  const pod = brokers.spec.template.spec;
+  const { settings, environment } = sourcesOf(brokers, POD);
   const file = join(directory, 'application.yaml');
-  writeFileSync(
-    file,
-    pod.initContainers[0].env[0].value.replaceAll('$$', () => '$'),
-  );
-  const loaded = loadConfiguration({ file, environment: Object.fromEntries(variables) });
-  return { ...loaded, pod, container, services: ofKind('Service'), ofKind };
+  writeFileSync(file, settings);
+  const loaded = loadConfiguration({ file, environment });
+  return { ...loaded, pod, container: pod.containers[0], services: ofKind('Service'), ofKind, named };
 }
 
-describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
+describe.skipIf(!hasHelm)('the Helm chart', () => {
   it('passes the lint', () => {
     const { status, stdout } = helm('lint', '--strict', CHART, ...REQUIRED);
     expect(status, stdout).toBe(0);
@@ -84,7 +70,8 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
 
     it('creates nothing that competes with production', () => {
       const { ofKind, services } = renderCopy();
-      expect(['Ingress', 'Deployment', 'PrometheusRule'].flatMap(ofKind)).toEqual([]);
+      expect(['Ingress', 'PrometheusRule'].flatMap(ofKind)).toEqual([]);
+      expect(ofKind('Deployment').map(({ metadata }) => metadata.name)).toEqual(['orders-gateway']);
       expect(ofKind('ConfigMap').map(({ metadata }) => metadata.name)).toEqual(['orders']);
       expect(
         services.map(({ metadata, spec }) => [metadata.name, metadata.annotations ?? {}, spec.type]),
@@ -139,10 +126,10 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
 
   it('runs the connectors with a user of their own, outside of the services of the brokers', () => {
     const values = ['enabled=true', 'existingSecret=models', 'args[0]=--allow=erp.internal'];
-    const { server, notices, services, ofKind } = render(
+    const { server, notices, services, named } = render(
       ...values.flatMap((value) => ['--set', `connectors.${value}`]),
     );
-    const { metadata, spec } = ofKind('Deployment')[0].spec.template;
+    const { metadata, spec } = named('Deployment', 'orders-connectors').spec.template;
     const [{ args, env }] = spec.containers;
     const selecting = services.filter(({ spec: { selector } }) =>
       Object.entries(selector).every(([label, value]) => metadata.labels[label] === value),
@@ -153,15 +140,15 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     expect(env).toContainEqual({ name: 'ZEEBE_ADDRESS', value: 'orders:26500' });
     expect(args).toEqual(expect.arrayContaining(['--secrets=/secrets', '--allow=erp.internal']));
     expect(selecting.map((service) => service.metadata.name)).toEqual(['orders-connectors']);
-    expect(render().ofKind('Deployment')).toEqual([]);
+    expect(render().named('Deployment', 'orders-connectors')).toBeUndefined();
   });
 
-  it('gives the CA, but not the key beside it, to the brokers, their check and the connectors', () => {
+  it('gives the CA, but not the key beside it, to the brokers, the gateways, the check and the connectors', () => {
     // The loader would read the files if TLS were on.
     const values =
       'caSecret=tls,connectors.enabled=true,settings.zeebe.broker.network.security.enabled=false';
     const { effective, ofKind } = render('--set', values);
-    const pods = ['Deployment', 'StatefulSet', 'Job'].map((kind) => ofKind(kind)[0].spec.template.spec);
+    const pods = ['Deployment', 'StatefulSet', 'Job'].flatMap(ofKind).map(({ spec }) => spec.template.spec);
     const secret = { secretName: 'tls', items: [{ key: 'ca.crt', path: 'ca.crt' }] };
 
     for (const { volumes, containers } of pods) {
@@ -249,24 +236,28 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
     expect(pod.initContainers[1].command).toContain('--backupId=1798630000001');
   });
 
-  it('opens each port of the brokers only to the pods that need it', () => {
+  it.each([
+    ['orders', 2, 'grevy,grevy-gateway'],
+    ['orders-gateway', 2, 'grevy,grevy-gateway'],
+    ['orders', 0, 'grevy'],
+  ])('opens each port of %s only to the pods that need it, with %d gateways', (name, gateways, members) => {
     const policy = {
       enabled: true,
       clients: [{ podSelector: { matchLabels: { 'app.kubernetes.io/name': 'shop' } } }],
     };
-    const [{ spec }] = render('--set-json', `networkPolicy=${JSON.stringify(policy)}`).ofKind(
-      'NetworkPolicy',
-    );
+    const values = `networkPolicy=${JSON.stringify(policy)},gateways.replicas=${gateways}`;
+    const { spec } = render('--set-json', values).named('NetworkPolicy', name);
     const nameOf = ({ podSelector }) => podSelector.matchLabels['app.kubernetes.io/name'];
     const peers = spec.ingress.flatMap(({ ports, from }) =>
       ports.map(({ port }) => [port, from.map(nameOf).join()]),
     );
 
+    expect(nameOf(spec)).toBe(name.replace('orders', 'grevy'));
     expect(Object.fromEntries(peers)).toEqual({
       8080: 'grevy-connectors,shop',
       9600: 'grevy-check',
       26500: 'grevy-connectors,shop',
-      26502: 'grevy',
+      26502: members,
     });
   });
 
@@ -276,7 +267,7 @@ describe.skipIf(helm('version').status !== 0)('the Helm chart', () => {
   });
 });
 
-const hasTools = helm('version').status === 0 && spawnSync('kubectl', ['--help']).status === 0;
+const hasTools = hasHelm && spawnSync('kubectl', ['--help']).status === 0;
 
 describe.skipIf(!hasTools)('the commands of the guides', () => {
   /** Runs a block so that kubectl and Helm print their objects instead of creating them. */

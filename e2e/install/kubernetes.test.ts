@@ -36,11 +36,17 @@ let instances: string[] = [];
 
 const run = (line: string) => kubernetes.run(line);
 const get = async (what: string) => JSON.parse(await run(`kubectl get ${what} --output json`));
-const rolledOut = () => run('kubectl rollout status statefulset grevy');
+const rolledOut = () =>
+  run(
+    'kubectl get statefulset,deployment --output name | grep -v connectors | xargs -n 1 kubectl rollout status',
+  );
+const serviceTarget = async () => (await get('service grevy')).spec.selector['app.kubernetes.io/name'];
 
 async function followGuide(part: string): Promise<void> {
   for (const line of blockWith(part).trim().split('\n')) await run(line);
   await rolledOut();
+  // A gateway that has outlived all brokers may count as ready before it has found them again.
+  await expect.poll(leaders, EVENTUALLY).toHaveLength(3);
 }
 
 async function deployedRevision(): Promise<number> {
@@ -180,12 +186,25 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
       await expectPreviousRevisionUnharmed();
     });
 
-    it('upgrades with its values', async () => {
-      await run(`${UPGRADE} --set image.tag=${VERSION}`);
-      await rolledOut();
+    it('upgrades with its values, moves to the gateways and back, and fails no call', async () => {
+      await expectNoFailedCall(async () => {
+        await run(`${UPGRADE} --set image.tag=${VERSION}`);
+        expect(await serviceTarget()).toBe('grevy');
+        await rolledOut();
+        const upgraded = await brokers();
+        expect(upgraded).toMatchObject(Array(3).fill({ image: `${IMAGE}:${VERSION}`, ready: true }));
 
-      expect(await brokers()).toMatchObject(Array(3).fill({ image: `${IMAGE}:${VERSION}`, ready: true }));
-      await expectAllInstances();
+        await followGuide(
+          'rollout status deployment grevy-gateway\nhelm upgrade grevy container/chart --reuse-values\n',
+        );
+        expect(await serviceTarget()).toBe('grevy-gateway');
+        await run('kubectl rollout restart deployment grevy-gateway');
+        await rolledOut();
+
+        await run(`${UPGRADE} --set gateways.replicas=0`);
+        expect(await serviceTarget()).toBe('grevy');
+        expect(await brokers()).toEqual(upgraded);
+      });
     });
 
     it(
@@ -246,6 +265,16 @@ describe.runIf(process.env['GREVY_RELEASE_TEST'] === 'true')('in Kubernetes', { 
         await expectRejected('helm rollback grevy 2', 'would stop members of the cluster');
         await run(`helm rollback grevy ${await deployedRevision()}`);
         await followGuide('--replicas=3');
+      });
+    });
+
+    it('fails no call when a broker is killed', async () => {
+      await expectNoFailedCall(async () => {
+        const [{ restartCount }] = await brokers();
+        await kubernetes.signal('grevy-0', 'KILL');
+        await expect
+          .poll(async () => (await brokers())[0], EVENTUALLY)
+          .toMatchObject({ ready: true, restartCount: restartCount + 1 });
       });
     });
 

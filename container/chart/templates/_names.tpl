@@ -20,6 +20,11 @@ app.kubernetes.io/name: grevy-connectors
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
+{{- define "grevy.gatewaySelector" -}}
+app.kubernetes.io/name: grevy-gateway
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end -}}
+
 {{- define "grevy.upgradeCheckSelector" -}}
 app.kubernetes.io/name: grevy-check
 app.kubernetes.io/instance: {{ .Release.Name | quote }}

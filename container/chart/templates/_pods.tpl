@@ -33,6 +33,27 @@ securityContext: {{ toJson .Values.securityContext }}
 lifecycle: { preStop: { exec: { command: [sleep, "{{ int .Values.shutdownDelaySeconds }}"] } } }
 {{- end -}}
 
+{{/* The drain, the ports and the probes of a broker or a gateway. */}}
+{{- define "grevy.serving" -}}
+{{ include "grevy.shutdownDelay" . }}
+ports:
+  - { name: grpc, containerPort: 26500 }
+  - { name: http, containerPort: 8080 }
+  - { name: internal, containerPort: 26502 }
+  - { name: management, containerPort: 9600 }
+readinessProbe:
+  httpGet: { path: /actuator/health/readiness, port: management }
+  periodSeconds: 5
+  timeoutSeconds: 3
+{{- if .Values.livenessProbe.enabled }}
+# A node may wait for the brokers for any time, and all its health checks fail meanwhile. So any response counts.
+livenessProbe:
+  exec:
+    command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/9600 && printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && read -r -t {{ .Values.livenessProbe.timeoutSeconds | default 1 }} <&3']
+  {{- omit .Values.livenessProbe "enabled" | toYaml | nindent 2 }}
+{{- end }}
+{{- end -}}
+
 {{/* A term of a pod affinity or anti-affinity for the nodes that have a broker. */}}
 {{- define "grevy.nodesOfBrokers" -}}
 preferredDuringSchedulingIgnoredDuringExecution:
@@ -45,21 +66,21 @@ preferredDuringSchedulingIgnoredDuringExecution:
 
 {{/*
 The init container that writes application.yaml. The settings are part of the pod template, because a changed ConfigMap would also
-reach the pods of the previous revision. Kubernetes reads $$ as $.
+reach the pods of the previous revision. Kubernetes reads $$ as $. It takes a list of the chart's context and the settings' template.
 */}}
 {{- define "grevy.settingsContainer" -}}
 name: settings
-{{ include "grevy.container" . }}
+{{ include "grevy.container" (first .) }}
 command: [sh, -c, printenv SETTINGS > /settings/application.yaml]
 env:
   - name: SETTINGS
-    value: {{- include "grevy.settings" . | replace "$" "$$" | toYaml | nindent 6 }}
+    value: {{- include (last .) (first .) | replace "$" "$$" | toYaml | nindent 6 }}
 volumeMounts:
   - { name: settings, mountPath: /settings }
 {{- end -}}
 
-{{/* The fields of a container that has the settings and files of a broker. They end with `env`, so a caller can add variables. */}}
-{{- define "grevy.brokerContainer" -}}
+{{/* The fields of a container that has the settings and files of the brokers. They end with `env`, so a caller can add variables. */}}
+{{- define "grevy.nodeContainer" -}}
 {{- $secret := .Values.existingSecret -}}
 {{ include "grevy.container" . }}
 volumeMounts:
@@ -92,7 +113,7 @@ env:
   {{- end }}
 {{- end -}}
 
-{{- define "grevy.brokerVolumes" -}}
+{{- define "grevy.nodeVolumes" -}}
 - { name: settings, emptyDir: {} }
 - { name: tmp, emptyDir: {} }
 {{ include "grevy.caVolume" . }}

@@ -37,3 +37,10 @@ camunda:
 {{ toYaml . }}
 {{- end }}
 {{- end -}}
+
+{{/* A gateway has all settings of the brokers, so that it applies the same rules. Only its address differs, because its pod has no DNS name. */}}
+{{- define "grevy.gatewaySettings" -}}
+{{ include "grevy.settings" . }}
+---
+camunda.cluster.network.advertised-host: ${GATEWAY_POD_IP}
+{{- end -}}

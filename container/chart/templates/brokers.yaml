@@ -38,36 +38,20 @@ spec:
         - {{ set (deepCopy .) "labelSelector" (.labelSelector | default $brokers) | toJson }}
         {{- end }}
       initContainers:
-        - {{- include "grevy.settingsContainer" . | nindent 10 }}
+        - {{- include "grevy.settingsContainer" (list . "grevy.settings") | nindent 10 }}
           resources: {{ toJson .Values.resources }}
         {{- if .Values.restore.backupId }}
         - name: restore
-          {{- include "grevy.brokerContainer" . | nindent 10 }}
+          {{- include "grevy.nodeContainer" . | nindent 10 }}
           command: [/usr/local/zeebe/bin/restore, "--backupId={{ int64 .Values.restore.backupId }}"{{ if .Values.restore.copy }}, --copy{{ end }}]
           resources: {{ toJson .Values.resources }}
         {{- end }}
       containers:
         - name: grevy
-          {{- include "grevy.brokerContainer" . | nindent 10 }}
-          {{- include "grevy.shutdownDelay" . | nindent 10 }}
-          ports:
-            - { name: grpc, containerPort: 26500 }
-            - { name: http, containerPort: 8080 }
-            - { name: internal, containerPort: 26502 }
-            - { name: management, containerPort: 9600 }
-          readinessProbe:
-            httpGet: { path: /actuator/health/readiness, port: management }
-            periodSeconds: 5
-            timeoutSeconds: 3
-          {{- if .Values.livenessProbe.enabled }}
-          # A broker may wait for the others for any time, and all its health checks fail meanwhile. So any response counts.
-          livenessProbe:
-            exec:
-              command: [bash, -c, 'exec 3<>/dev/tcp/127.0.0.1/9600 && printf "GET /ready HTTP/1.0\r\n\r\n" >&3 && read -r -t {{ .Values.livenessProbe.timeoutSeconds | default 1 }} <&3']
-            {{- omit .Values.livenessProbe "enabled" | toYaml | nindent 12 }}
-          {{- end }}
+          {{- include "grevy.nodeContainer" . | nindent 10 }}
+          {{- include "grevy.serving" . | nindent 10 }}
           resources: {{ toJson .Values.resources }}
-      volumes: {{- include "grevy.brokerVolumes" . | nindent 8 }}
+      volumes: {{- include "grevy.nodeVolumes" . | nindent 8 }}
   volumeClaimTemplates:
     - metadata: { name: data }
       spec:

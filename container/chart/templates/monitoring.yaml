@@ -9,7 +9,14 @@ metadata:
   labels: {{ toJson $labels }}
 spec:
   selector:
+    {{- /* No metric marks the gateways of a copy, so the alert rules would take them for production's. */}}
+    {{- if and (include "grevy.hasGateways" .) (not .Values.restore.copy) }}
+    # The alert rules tell clusters apart by their job, which is the name of their PodMonitor.
+    matchLabels: { app.kubernetes.io/instance: {{ .Release.Name | quote }} }
+    matchExpressions: [{ key: app.kubernetes.io/name, operator: In, values: [grevy, grevy-gateway] }]
+    {{- else }}
     matchLabels: {{- include "grevy.selector" . | nindent 6 }}
+    {{- end }}
   podMetricsEndpoints:
     - port: management
       path: /actuator/prometheus

@@ -1,19 +1,26 @@
 {{- $policy := .Values.networkPolicy -}}
 {{- if $policy.enabled }}
+{{- $nodes := dict "" "grevy.selector" }}
+{{- if include "grevy.hasGateways" . }}{{ $_ := set $nodes "-gateway" "grevy.gatewaySelector" }}{{ end }}
+{{- /* The brokers stay open to clients, whose connections outlast the move of a Service. */}}
+{{- range $suffix, $selector := $nodes }}
+---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
-  name: {{ include "grevy.name" . }}
-  labels: {{- include "grevy.labels" . | nindent 4 }}
+  name: {{ include "grevy.name" $ }}{{ $suffix }}
+  labels: {{- include "grevy.labels" $ | nindent 4 }}
 spec:
   podSelector:
-    matchLabels: {{- include "grevy.selector" . | nindent 6 }}
+    matchLabels: {{- include $selector $ | nindent 6 }}
   policyTypes: [Ingress]
   ingress:
     - ports: [{ port: 26502 }]
       from:
+        {{- range $nodes }}
         - podSelector:
-            matchLabels: {{- include "grevy.selector" . | nindent 14 }}
+            matchLabels: {{- include . $ | nindent 14 }}
+        {{- end }}
     - ports: [{ port: 26500 }, { port: 8080 }]
       {{- with $policy.clients }}
       from:
@@ -24,10 +31,11 @@ spec:
     - ports: [{ port: 9600 }]
       from:
         - podSelector:
-            matchLabels: {{- include "grevy.upgradeCheckSelector" . | nindent 14 }}
+            matchLabels: {{- include "grevy.upgradeCheckSelector" $ | nindent 14 }}
         {{- range $policy.management }}
         - {{ toJson . }}
         {{- end }}
+{{- end }}
 {{- if .Values.connectors.enabled }}
 ---
 apiVersion: networking.k8s.io/v1

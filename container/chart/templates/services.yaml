@@ -1,4 +1,5 @@
 {{- $isHidden := include "grevy.isHidden" . -}}
+{{- $serving := include (ternary "grevy.selector" "grevy.gatewaySelector" (empty (include "grevy.gatewaysServeClients" .))) . -}}
 # For clients and browsers.
 apiVersion: v1
 kind: Service
@@ -11,7 +12,7 @@ spec:
   {{- if and (ne .Values.service.type "ClusterIP") (not $isHidden) }}
   type: {{ .Values.service.type }}
   {{- end }}
-  selector: {{- include "grevy.selector" . | nindent 4 }}
+  selector: {{- $serving | nindent 4 }}
   ports:
     - { name: grpc, port: 26500, targetPort: grpc }
     - { name: http, port: 8080, targetPort: http }
@@ -25,7 +26,7 @@ metadata:
   labels: {{- include "grevy.labels" $ | nindent 4 }}
   annotations: {{ toJson . }}
 spec:
-  selector: {{- include "grevy.selector" $ | nindent 4 }}
+  selector: {{- $serving | nindent 4 }}
   ports:
     - { name: grpc, port: 26500, targetPort: grpc }
 {{- end }}

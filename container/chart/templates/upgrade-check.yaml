@@ -32,11 +32,11 @@ spec:
       affinity:
         podAffinity: {{- include "grevy.nodesOfBrokers" . | nindent 10 }}
       initContainers:
-        - {{- include "grevy.settingsContainer" . | nindent 10 }}
+        - {{- include "grevy.settingsContainer" (list . "grevy.settings") | nindent 10 }}
           resources: {{ toJson $check.resources }}
       containers:
         - name: check
-          {{- include "grevy.brokerContainer" . | nindent 10 }}
+          {{- include "grevy.nodeContainer" . | nindent 10 }}
             - name: PREVIOUS_SETTINGS
               valueFrom: { configMapKeyRef: { name: {{ $name | quote }}, key: application.yaml, optional: true } }
           command: [node, --input-type=module, --eval, {{ .Files.Get "upgrade-check.mjs" | toJson }}]
@@ -48,5 +48,5 @@ spec:
           resources: {{ toJson $check.resources }}
       volumes:
         - { name: data, emptyDir: {} }
-        {{- include "grevy.brokerVolumes" . | nindent 8 }}
+        {{- include "grevy.nodeVolumes" . | nindent 8 }}
 {{- end }}

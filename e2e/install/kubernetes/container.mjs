@@ -14,11 +14,12 @@ async function dataOf(kind, name) {
   );
 }
 
-async function valueOf({ metadata }, { name, value = '', valueFrom }) {
+async function valueOf({ metadata, status }, { name, value = '', valueFrom }) {
   if (valueFrom === undefined) return value.replaceAll('$$', () => '$');
   const { fieldRef, secretKeyRef, configMapKeyRef } = valueFrom;
   if (fieldRef?.fieldPath === 'metadata.name') return metadata.name;
-  if (fieldRef) return metadata.labels[fieldRef.fieldPath.split("'")[1]];
+  if (fieldRef?.fieldPath === 'status.podIP') return status.podIP;
+  if (fieldRef) return metadata.labels[fieldRef.fieldPath.split("'")[1]] ?? '';
   const reference = secretKeyRef ?? configMapKeyRef;
   const found = (await dataOf(secretKeyRef ? 'secrets' : 'configmaps', reference.name))?.[reference.key];
   if (found === undefined && !reference.optional) throw new Error(`The variable ${name} has no value.`);
@@ -52,6 +53,7 @@ function imageOf(checkout) {
     '/usr/local/bin/nats-server': process.env.GREVY_NATS_SERVER,
     '/usr/local/bin/startup.sh': join(checkout, 'container/startup.sh'),
     '/usr/local/zeebe/bin/broker': join(checkout, 'container/broker'),
+    '/usr/local/zeebe/bin/gateway': join(checkout, 'container/gateway'),
     '/usr/local/zeebe/bin/restore': join(checkout, 'container/restore'),
   };
   return [

@@ -85,7 +85,8 @@ class Pod {
 
   async #runContainer(container, phase) {
     const { command = ['/usr/local/bin/startup.sh'], args = [], readinessProbe, livenessProbe } = container;
-    const sandbox = await sandboxOf(this.object, container, this.checkout);
+    const pod = { ...this.object, status: { podIP: this.#network.address } };
+    const sandbox = await sandboxOf(pod, container, this.checkout);
     await this.#report(phase);
     const stdio = ['ignore', this.log, this.log, 'pipe'];
     const child = this.#spawn(['--info-fd', '3', ...sandbox, ...command, ...args], { stdio });
