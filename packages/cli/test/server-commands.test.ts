@@ -275,10 +275,11 @@ describe('grevy start', () => {
     [undefined, []],
     [SERVER.restAddress, ['API /v2 (HTTP): 0.0.0.0:2']],
   ])('runs a gateway alone, with the REST address %j', async (restAddress, api) => {
-    configure({}, { standaloneGateway: {} });
+    configure({}, { standaloneGateway: { clusterName: 'shop', initialContactPoints: ['a:1', 'b:2'] } });
     server.startStandaloneGateway.mockResolvedValue({ ...SERVER, restAddress, connected: Promise.resolve() });
     await start({});
-    expect(lines.slice(3, -3)).toEqual([
+    expect(lines[2]).toBe('Connecting to the cluster shop at a:1, b:2, without TLS');
+    expect(lines.slice(4, -3)).toEqual([
       ...api,
       'Management (HTTP): node:3',
       'The gateway is waiting for the brokers',
