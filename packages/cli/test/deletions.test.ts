@@ -15,7 +15,14 @@ describe('grevy erase', () => {
   const many = keysOf(CASES_PER_ERASURE * 2);
   const erase = (flags: string, preview = {}, routes = {}) =>
     grevy(`erase process:order${flags}`, {
-      [`${ERASURE}-dry-run`]: { processInstanceKeys: ['1'], skipped: [], erased, kept, ...preview },
+      [`${ERASURE}-dry-run`]: {
+        processInstanceKeys: ['1'],
+        skipped: [],
+        linked: [],
+        erased,
+        kept,
+        ...preview,
+      },
       [ERASURE]: { erased, isComplete: true },
       [SEARCH]: pageOf([]),
       ...routes,
@@ -73,6 +80,7 @@ describe('grevy erase', () => {
     expect(JSON.parse(result.stdout)).toEqual({
       processInstanceKeys: many,
       skipped: [],
+      linked: [],
       kept,
       erased: { cases: 2, calledInstances: 4, messages: 6, documents: 8 },
       batchOperationKeys: ['9'],
