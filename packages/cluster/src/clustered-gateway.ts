@@ -16,6 +16,7 @@ export interface ClusteredGateway {
   readonly bus: Bus & CommandTarget;
   readonly requests: BrokerRequests;
   readonly progress: Pick<ProgressMonitor, 'isReady' | 'stalls'>;
+  heartbeats(): readonly NodeHeartbeat[];
   /** Asks all leaders that are not the preferred replica to step down. */
   rebalance(): void;
   close(): void;
@@ -29,13 +30,12 @@ export interface ClusteredGatewayOptions {
   readonly logger: Pick<BrokerLogger, 'error' | 'warn' | 'info'>;
   /** Returns why the brokers do not let this gateway in, if that is known. */
   readonly refusal?: () => string | undefined;
-  readonly isUsable?: (broker: NodeHeartbeat) => boolean;
 }
 
 export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGateway {
   const { member, channel, runtime, logger } = options;
   const channels = new MemberChannels(options);
-  const view = new ClusterView(channel, runtime, options.isUsable);
+  const view = new ClusterView(channel, runtime);
   const bus = new ClusterBus({ view, channels, runtime });
   const requests = new BrokerRequests({ member, channel, view, runtime });
   const check = () => partitionStalls(view, member, options.refusal?.());
@@ -45,6 +45,7 @@ export function clusteredGateway(options: ClusteredGatewayOptions): ClusteredGat
     progress,
     bus,
     requests,
+    heartbeats: () => view.heartbeats,
     rebalance: () => rebalance(channel),
     close() {
       downBrokers.close();

@@ -15,7 +15,6 @@ import { createGatewayDirectory } from './nats/gateway-directory.js';
 import { type NatsReport, reportOfExistingNats } from './nats/nats-report.js';
 import { Refusals } from './nats/refusals.js';
 import { startConnected, type ConnectedServer } from './nats/start-connected.js';
-import type { NodeHeartbeat } from './roles/node-heartbeat.js';
 import { UpgradeWindow } from './upgrade-window.js';
 
 export { ClusterError } from './cluster-error.js';
@@ -26,14 +25,13 @@ export interface GatewayMembership {
   readonly bus: Bus & CommandTarget;
   readonly requests: BrokerRequests;
   readonly progress: ClusteredGateway['progress'];
+  /** Whether a broker announces that it requires credentials. That is all that a cluster without stored rules says about them. */
+  readonly requiresCredentials: () => boolean;
   /** Asks all leaders that are not the preferred replica to step down. */
   readonly rebalance: () => void;
   readonly natsReport: () => Promise<NatsReport>;
   close(): Promise<void>;
 }
-
-const NO_SECURITY_SETTINGS =
-  'The brokers require credentials, but this gateway has no security settings. Give it those of the brokers, or set camunda.security.authentication.method=none to let everybody in.';
 
 type GatewaySettings = Omit<MemberSettings, 'directory'> & { readonly memberId: string };
 
@@ -63,13 +61,7 @@ export async function joinAsGateway(
   // If a broker's version is too old, a gateway only logs an error and keeps running. It starts without waiting for brokers, and
   // has no data of its own that could be harmed.
   new UpgradeWindow(channel, runtime, logger);
-  // Each gateway checks its own callers, so one whose security settings were forgotten would open a protected cluster to everybody.
-  const isUsable = ({ credentials }: NodeHeartbeat): boolean => {
-    if (credentials !== 'required' || settings.credentials !== 'unstated') return true;
-    refusal = NO_SECURITY_SETTINGS;
-    return false;
-  };
-  const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal, isUsable });
+  const gateway = clusteredGateway({ member, channel, runtime, logger, refusal: () => refusal });
   // Once a broker is reached, forget why the brokers refused this gateway earlier. Otherwise the old reason would be reported for
   // a later outage.
   gateway.bus.onTopologyChange(() => (refusal = undefined));
@@ -77,6 +69,7 @@ export async function joinAsGateway(
     bus: gateway.bus,
     requests: gateway.requests,
     progress: gateway.progress,
+    requiresCredentials: () => gateway.heartbeats().some(({ credentials }) => credentials === 'required'),
     rebalance: () => gateway.rebalance(),
     natsReport: nats.report,
     async close() {

@@ -1,5 +1,5 @@
 /** The effective configuration. Later sources override earlier ones, and all sources override the defaults. */
-import type { GivenLeaf, GivenTree } from './given-tree.js';
+import { type GivenLeaf, GivenTree } from './given-tree.js';
 import { leavesOf, type SettingTree, type TreeSetting } from './values/setting-tree.js';
 import type { RawValue } from './values/raw-value.js';
 import type { Setting } from './values/setting.js';
@@ -21,6 +21,21 @@ export class Configuration {
     private readonly values: ReadonlyMap<AnySetting, GivenValue>,
     private readonly trees: ReadonlyMap<AnySetting, GivenTree>,
   ) {}
+
+  /** Returns a copy in which a setting has another value, or none. */
+  withValue(setting: AnySetting, value: GivenValue | undefined): Configuration {
+    const values = new Map(this.values);
+    if (value === undefined) values.delete(setting);
+    else values.set(setting, value);
+    return new Configuration(values, this.trees);
+  }
+
+  /** Returns a copy in which a tree setting has other values. */
+  withLeaves(setting: TreeSetting, leaves: readonly GivenLeaf[]): Configuration {
+    const tree = new GivenTree();
+    for (const { name, raw, origin } of leaves) tree.add(name.split('.'), raw, origin);
+    return new Configuration(this.values, new Map(this.trees).set(setting, tree));
+  }
 
   /** Returns a setting's parsed value, such as milliseconds or bytes. Every given text has already been validated. */
   value<T>(setting: Setting<T>): T {

@@ -4,6 +4,7 @@ import { applyCompatibility } from './compatibility.js';
 import type { Configuration } from './configuration.js';
 import { problemsOfAuthentication } from './authentication-mode.js';
 import { ConfigurationError } from './configuration-error.js';
+import { problemsOfUsedDefaults } from './installation/statement.js';
 import { emptySecretNotices } from './report/empty-secrets.js';
 import { noticesOf } from './report/notices.js';
 import { RULES } from './rules.js';
@@ -56,6 +57,7 @@ export function readConfiguration(sources: ConfigurationSources): ReadConfigurat
     ...[...profiles].flatMap((profile) => judge.problemOfProfile(profile) ?? []),
     ...RULES.flatMap((rule) => rule(configuration) ?? []),
     ...problemsOfAuthentication(configuration),
+    ...problemsOfUsedDefaults(configuration),
     ...collected.refusals(),
   ];
   if (problems.length > 0) throw new ConfigurationError(problems);

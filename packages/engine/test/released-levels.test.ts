@@ -20,6 +20,7 @@ import { TableSet } from '../src/state/table/table-set.js';
  * the version of an applier (`JOB CREATED v2`). The code that writes one has to check the feature level itself.
  */
 const UNRELEASED: readonly string[] = [
+  'rules',
   ...['COMPLETION_KEPT', 'FAILURE_KEPT', 'ERROR_KEPT'].map((name) => `jobs.state ${name}`),
   'PROCESS_INSTANCE_SUSPENSION.commandValue JOB',
   ...['REPEATED_EVENT', 'REPEATED_LISTENER', 'SKIPPED_LISTENER', 'MOVING_TOKEN'].map(

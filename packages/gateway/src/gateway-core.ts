@@ -146,6 +146,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     runtime,
     requestTimeoutMs: settings.requestTimeoutMs,
     expressionTimeoutMs: settings.expressionTimeoutMs,
+    zone: settings.zone,
     createThread: options.createReaderThread,
   });
   const stepWaits = new StepWaits(options.awaitStep, runtime);

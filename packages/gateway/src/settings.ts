@@ -44,6 +44,8 @@ export interface GatewaySettings {
   readonly identityData?: IdentityDataSettings | undefined;
   /** The timeout for evaluating an expression that a caller sends. It is converted into a step budget, as in the engine. */
   readonly expressionTimeoutMs?: number | undefined;
+  /** The time zone in which the gateway evaluates expressions. The default is that of the machine. */
+  readonly zone?: string | undefined;
   /**
    * The names of the variables whose values the REST API masks as `"(hidden)"`. gRPC returns their real values. If a gRPC client
    * sends `"(hidden)"` for one of them, the stored value is kept or the request is rejected, as over REST.

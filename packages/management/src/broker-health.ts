@@ -1,5 +1,6 @@
 /** What `/health` and the component `brokerStatus` of `/actuator/health` say, with the reasons when it is down. */
 import type { RefusedRecordsFile } from './endpoints/refused-records.js';
+import type { ManagedRules } from './endpoints/rules.js';
 import { exporterProblem } from './exporting-status.js';
 import { upOrDown, type ComponentHealth } from './health-component.js';
 import type { ManagedBroker } from './managed-broker.js';
@@ -17,8 +18,14 @@ export interface ObservedBroker {
   readModelFailure?(): string | undefined;
   /** Returns why the export of the history to PostgreSQL is stuck, or undefined if that export is not configured. */
   postgresqlProblems?(): readonly PostgresqlProblem[] | undefined;
+  /** The rules of the installation, or undefined for a server that follows only its own options. */
+  readonly rules?: ManagedRules | undefined;
   /** The files of this broker that hold refused records. */
   ownRefusedRecords?(): Promise<readonly RefusedRecordsFile[]> | undefined;
+}
+
+export function isBrokerReady({ broker, rules }: ObservedBroker): boolean {
+  return broker()?.isReady === true && rules?.obstacle === undefined;
 }
 
 export async function brokerHealth(observed: ObservedBroker): Promise<ComponentHealth> {
@@ -36,7 +43,9 @@ export async function brokerHealth(observed: ObservedBroker): Promise<ComponentH
   const refusedRecords = ((await observed.ownRefusedRecords?.()) ?? []).map(
     ({ partitionId, exporterId, records }) => ({ partitionId, exporterId, records }),
   );
+  const rules = observed.rules?.obstacle;
   const details = {
+    ...(rules === undefined ? {} : { rules }),
     ...(stalls.length === 0 ? {} : { stalls }),
     ...(hungPartitions.length === 0 ? {} : { hungPartitions }),
     ...(exporters.length === 0 ? {} : { exporters }),

@@ -54,3 +54,4 @@ export type {
 export type { ManagedPurge, PurgeOutcome } from './endpoints/purge.js';
 export type { PostgresqlProblem } from './broker-health.js';
 export { ProgressMonitor, type Stall } from './progress-monitor.js';
+export type { ListedRule, ManagedRules } from './endpoints/rules.js';

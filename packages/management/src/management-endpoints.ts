@@ -1,5 +1,5 @@
 /** All endpoints of the management server. */
-import { brokerHealth, type ObservedBroker } from './broker-health.js';
+import { brokerHealth, isBrokerReady, type ObservedBroker } from './broker-health.js';
 import type { ManagedCluster } from './managed-cluster.js';
 import { actuatorHealth, type GatewayState } from './endpoints/actuator-health.js';
 import { backups, type Backups } from './endpoints/backups.js';
@@ -17,6 +17,7 @@ import { prometheus } from './endpoints/prometheus.js';
 import { purge, type ManagedPurge } from './endpoints/purge.js';
 import { rebalance } from './endpoints/rebalance.js';
 import { refusedRecords, type RefusedRecordsControl } from './endpoints/refused-records.js';
+import { rules } from './endpoints/rules.js';
 import type { Endpoint } from './endpoint.js';
 
 export interface ManagedServer extends ObservedBroker {
@@ -50,7 +51,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
   const cluster = () => server.cluster?.();
   // The state is RUNNING from when all ports serve until the shutdown begins.
   const isServing = () => gatewayState() === 'RUNNING';
-  const isReady = () => isServing() && broker()?.isReady === true;
+  const isReady = () => isServing() && isBrokerReady(server);
   const exposition = () => broker()?.metrics.exposition() ?? Promise.resolve('');
   const health = actuatorHealth(server);
   const backupEndpoint = backups(() => server.backups?.());
@@ -61,6 +62,7 @@ export function managementEndpoints(server: ManagedServer): ManagementEndpoints 
     prometheus(exposition, isReady),
     health.endpoint,
     ...(server.loggers === undefined ? [] : [loggers(server.loggers)]),
+    ...(server.rules === undefined ? [] : [rules(server.rules)]),
     partitions(broker),
     refusedRecords(() => server.refusedRecords?.()),
     ...exporterConsents(broker, cluster, (id) => server.isEnabled(id)),

@@ -29,6 +29,8 @@ export interface ManagementOptions extends SiteGuardSettings {
   readonly basePath?: string | undefined;
   /** The bearer token that callers need; undefined for none. */
   readonly token?: string | undefined;
+  /** Returns why only probes and scrapers are served at present, or undefined while the port is open. */
+  readonly closedBecause?: () => string | undefined;
   readonly logger: ChangeLogger;
 }
 
@@ -94,6 +96,8 @@ async function answer(options: ManagementOptions, incoming: IncomingRequest): Pr
     return rejection;
   }
   if (endpoint === undefined) return NOT_FOUND;
+  const closedBecause = endpoint.isMonitoring === true ? undefined : options.closedBecause?.();
+  if (closedBecause !== undefined) return problem(503, closedBecause);
   const method = request.method === 'HEAD' ? 'GET' : (request.method ?? 'GET');
   if (!endpoint.methods.some((allowed) => allowed === method)) {
     return problem(405, `${method} is not allowed here, only ${endpoint.methods.join(', ')}.`);

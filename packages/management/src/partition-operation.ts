@@ -52,6 +52,8 @@ export type PartitionOperation =
    * accepted and processed.
    */
   | { readonly kind: 'disk-space'; readonly isEnough: boolean }
+  /** Gives the engine the settings that follow from the rules of the installation (ADR 340). */
+  | { readonly kind: 'follow-rules'; readonly engineSettings: object }
   /**
    * Removes deleted values from the partition's files (ADR 278).
    * @throws an error with the reason while the erasure is blocked

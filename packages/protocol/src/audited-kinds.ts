@@ -25,6 +25,7 @@ export const AUDITED_KINDS = [
   'Password',
   'Ready role',
   'Restored copy',
+  'Rules',
   'Schedule',
   'Secret',
   'Sign-in',

@@ -148,6 +148,7 @@ export type { ElementPaths } from './values/element-paths.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
 export { type ReadyRoleValue, ROLE_SCOPE_KINDS, type RoleScopeKind } from './values/ready-role.js';
 export type { PeopleQueryValue, PersonValue } from './values/person.js';
+export type { RulesValue } from './values/rules.js';
 export type { SignOutValue } from './values/sign-out.js';
 export { WEBHOOK_CLAIM_PARTITION_ID, type WebhookClaimValue } from './values/webhook-claim.js';
 export { partitionsInUse } from './bus/partitions-in-use.js';

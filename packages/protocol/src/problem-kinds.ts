@@ -37,6 +37,7 @@ export type ServerProblemReason =
   | 'BACKUP_OVERDUE'
   | 'RESTORED_COPY'
   | 'RETENTION_UNCLEAR'
+  | 'SETTINGS_DIFFER'
   | 'CERTIFICATE_EXPIRING';
 
 export type ProblemReason = BacklogReason | ServerProblemReason;

@@ -13,6 +13,7 @@ import {
   STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_1_3,
   STORED_ONLY_SINCE_1_6,
+  STORED_ONLY_SINCE_2_1,
   STORED_ONLY_SINCE_8_10,
   STORED_ONLY_SINCE_8_9,
   STORED_ONLY_SINCE_HARDENING,
@@ -133,6 +134,7 @@ import { purge, purgeIntents } from './values/purge.js';
 import { password, passwordIntents } from './values/password.js';
 import { peopleQuery, peopleQueryIntents, person, personIntents } from './values/person.js';
 import { readyRole, readyRoleIntents } from './values/ready-role.js';
+import { rules, rulesIntents } from './values/rules.js';
 import { signOut, signOutIntents } from './values/sign-out.js';
 import { webhookClaim, webhookClaimIntents } from './values/webhook-claim.js';
 import { resource, resourceIntents } from './values/resource.js';
@@ -680,6 +682,14 @@ export const VALUE_TYPES = {
     value: signOut,
     intents: signOutIntents,
     since: STORED_ONLY_SINCE_HARDENING,
+    owner: 'none',
+    consumers: [],
+  },
+  RULES: {
+    id: 214,
+    value: rules,
+    intents: rulesIntents,
+    since: STORED_ONLY_SINCE_2_1,
     owner: 'none',
     consumers: [],
   },

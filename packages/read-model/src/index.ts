@@ -72,6 +72,7 @@ export { openDatabase, ReadModelError, ReadModelUnavailableError } from './stora
 export { MAX_LOGGED_MESSAGE_LENGTH } from './limits.js';
 export type { NewIncident, NewIncidents } from './entities/incidents/new-incidents.js';
 export type * from './restoring/running-state.js';
+export type { RetentionSource } from './retention/followed-retention.js';
 export type { Retention } from './retention/remove-expired.js';
 export type { Queries } from './queries/queries.js';
 export type * from './queries/cases/cases.js';

@@ -14,6 +14,7 @@ import type { Progress } from './progress.js';
 import { gapsOf, type Gaps } from './restoring/gaps.js';
 import { isMarkedDamaged } from './storage/damage.js';
 import type { ReadModel } from './read-model.js';
+import { publishRetention, type RetentionSource } from './retention/followed-retention.js';
 import type { Retention } from './retention/remove-expired.js';
 import { QueryThreadPool } from './thread/query-thread-pool.js';
 import { RemoteReadModel } from './thread/remote-read-model.js';
@@ -27,6 +28,8 @@ export interface ReadModelOptions extends FileOptions {
   readonly directory: string | undefined;
   /** How long history is kept. Default: 30 days after the end. */
   readonly retention?: Retention;
+  /** Replaces `retention` on a server that follows the rules of its installation. */
+  readonly retentionSource?: RetentionSource | undefined;
   /** Whether the engine's clock is that of the machine, so that retention may use it. Default: false. */
   readonly followsWallClock?: boolean;
   /** The threads that run the queries. By default, the read model starts its own. */
@@ -120,9 +123,19 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
   const file = join(path, READ_MODEL_FILE);
   const prepared = await prepareFile(file, options);
   const { exporterId, damagedFile, shrinkFailure } = prepared;
-  const args: ReadModelExporterArguments = { file, retention, followsWallClock };
-  const { queryThreads = new QueryThreadPool(1) } = options;
-  const readModel = new RemoteReadModel(file, queryThreads.open(file), runtime, retention);
+  const { retentionSource, queryThreads = new QueryThreadPool(1) } = options;
+  const args: ReadModelExporterArguments = {
+    file,
+    retention: retentionSource ? 'followed' : retention,
+    followsWallClock,
+  };
+  const stopPublishing = retentionSource && publishRetention(file, retentionSource);
+  const readModel = new RemoteReadModel(
+    file,
+    queryThreads.open(file),
+    runtime,
+    () => retentionSource?.current() ?? retention,
+  );
   for (const progress of prepared.progress) readModel.reach(progress);
   const wholeFile = new WholeFileReads(file);
   const gaps = gapsOf(file, runtime, options.requireSpace);
@@ -163,6 +176,7 @@ export async function startReadModel(options: ReadModelOptions): Promise<Started
       readModel.onIncidents(listener);
     },
     async close() {
+      stopPublishing?.();
       await Promise.all([readModel.close(), wholeFile.close()]);
       await remove?.();
     },

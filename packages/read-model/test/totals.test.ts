@@ -14,7 +14,7 @@ function cappedReadModel() {
     'totals',
     { ask, count, close() {} },
     new VirtualRuntime(),
-    DEFAULT_RETENTION,
+    () => DEFAULT_RETENTION,
   );
   onTestFinished(() => readModel.close());
   const query = {

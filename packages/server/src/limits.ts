@@ -329,3 +329,22 @@ export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;
  * of the previous check.
  */
 export const RETENTION_CHECK_WAIT_MS = 200;
+
+/** How a node copies the rules of its installation (ADR 340). */
+export const RULES_SYNC = {
+  /** A change is published to all nodes. This poll only makes up for a lost notification, and lets an idle cluster stay idle. */
+  pollMs: 30_000,
+  minRetryMs: 50,
+  maxRetryWhileUnknownMs: 250,
+  timeoutMs: 3_000,
+  /** How long a starting node waits for partition 1, or for the first rules, before it goes by the brokers' copies. */
+  leaderWaitMs: 5_000,
+  /** How long a starting node waits for the rules before it opens its ports, only to refuse its clients. */
+  startWaitMs: 10_000,
+} as const;
+
+/** How long a node may state another value than the installation has before that is a problem. A rollout should fit into it. */
+export const MAX_RULE_DISAGREEMENT_MS = 5 * 60_000;
+
+/** The pause before the ports are opened again, if that has failed after a change of the rules. */
+export const REOPEN_PORTS_RETRY_MS = 1_000;

@@ -33,6 +33,7 @@ export function openManagementPort(
     hostNames,
     isLoopback: isLoopback(host),
     token,
+    closedBecause: () => options.rules?.refusalOfOperators,
     logger: { info: (...line) => managementLogger.info(...line), warn: (...line) => logger.warn(...line) },
   });
 }

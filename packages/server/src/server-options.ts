@@ -14,6 +14,7 @@ import type { ReadModelSettings } from './configuration/read-model-options.js';
 import type { DocumentSettings } from './documents/document-settings.js';
 import type { EmbeddedServer } from './embedded-options.js';
 import type { NotificationSettings } from './notifications/notification-settings.js';
+import type { EffectiveRules } from './rules/effective-rules.js';
 
 export interface ServerOptions {
   readonly host: string;
@@ -68,6 +69,11 @@ export interface ServerOptions {
   readonly backups?: BackupSettings | undefined;
   /** Notifications of user tasks, and alerts; undefined for none. They need a read model. */
   readonly notifications?: NotificationSettings | undefined;
+  /**
+   * Makes the server store and follow the rules of its installation, as `grevy start` does. Without it, the server follows
+   * these options alone.
+   */
+  readonly rules?: EffectiveRules | undefined;
   /** Returns whether a management endpoint is enabled. By default, all are. */
   readonly isEndpointEnabled?: (id: string) => boolean;
   /**

@@ -8,7 +8,7 @@ import { StepTimes } from './metrics/step-times.js';
 import type { Server, ServerOptions } from './server-options.js';
 
 export interface StandaloneGateway extends Omit<Server, 'readModel'> {
-  /** Resolves when the gateway first knows the leader of a partition. It never rejects. */
+  /** Resolves when the gateway first knows the leader of a partition, and serves clients. It never rejects. */
   readonly connected: Promise<void>;
 }
 
@@ -25,6 +25,7 @@ export function startStandaloneGateway(
     const options = { ...given, ...loggers };
     const backend = new RemoteBackend(options, cluster);
     const frontend = new ListeningFrontend(options, backend, new StepTimes(options.logger));
-    return { ...(await assemble(backend, frontend)), connected: backend.untilConnected() };
+    const started = await assemble(backend, frontend);
+    return { ...started, connected: backend.untilConnected().then(() => frontend.untilServing()) };
   });
 }

@@ -14,7 +14,7 @@ it.each([
 ])('is read with masks from the incident, or else from the job (%#)', async (condition, kind, key) => {
   const find = vi.fn(async () => ({ errorMessage: 'No funds' }));
 
-  const message = await new ServerAlertSource({ readModel: { find } }, MASKS).errorMessage(condition);
+  const message = await new ServerAlertSource({ readModel: { find } }, () => MASKS).errorMessage(condition);
 
   expect(message).toEqual({ text: 'No funds', isMasked: false });
   expect(find).toHaveBeenCalledWith(kind, key, expect.objectContaining({ maskedVariables: MASKS }));
@@ -26,13 +26,13 @@ it.each([
   [{ jobKey: '2' }, undefined],
   [{ userTaskKey: '3', jobKey: '2' }, undefined],
 ])('is missing for %j with the row %j', async (condition, row) => {
-  const source = new ServerAlertSource({ readModel: { find: async () => row } }, MASKS);
+  const source = new ServerAlertSource({ readModel: { find: async () => row } }, () => MASKS);
   expect(await source.errorMessage(condition)).toBeUndefined();
 });
 
 it('says that a message has lost a masked value', async () => {
   const readModel = { find: async () => ({ errorMessage: 'No account (hidden)' }) };
-  expect(await new ServerAlertSource({ readModel }, MASKS).errorMessage({ jobKey: '2' })).toEqual({
+  expect(await new ServerAlertSource({ readModel }, () => MASKS).errorMessage({ jobKey: '2' })).toEqual({
     text: 'No account (hidden)',
     isMasked: true,
   });
@@ -46,7 +46,7 @@ it.each([
   const audience = vi.spyOn(TaskAudience, 'of').mockResolvedValue({ explain });
   onTestFinished(() => audience.mockRestore());
 
-  const source = new ServerAlertSource({ readModel: { find } }, MASKS);
+  const source = new ServerAlertSource({ readModel: { find } }, () => MASKS);
 
   expect(await source.errorMessage({ userTaskKey: '3' })).toEqual(message);
   const masked = { ...FULL_ACCESS, maskedVariables: MASKS };
@@ -69,7 +69,7 @@ describe('a condition', () => {
     const check = vi.spyOn(SERVER, 'find').mockImplementation(find);
     onTestFinished(() => check.mockRestore());
     const sources = { clock: { now: () => 0 }, bus: { topology() {} } };
-    return new ServerAlertSource(sources, MASKS).conditions(['server']);
+    return new ServerAlertSource(sources, () => MASKS).conditions(['server']);
   }
 
   it.each([

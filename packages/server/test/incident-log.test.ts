@@ -47,7 +47,11 @@ it.each([
   ['hidden if the read model fails', () => Promise.reject(new Error('closed')), '"(hidden)"'],
 ])('with masks, logs a message %s', async (_name, find, message) => {
   const line = await new Promise<string>((resolve) => {
-    const log = new IncidentLog({ warn: (_fields, text) => resolve(text) }, () => 0, ['iban']);
+    const log = new IncidentLog(
+      { warn: (_fields, text) => resolve(text) },
+      () => 0,
+      () => ['iban'],
+    );
     log.report(
       { named: [{ errorType: 'JOB_NO_RETRIES', errorMessage: 'No DE02', createdMs: 0 }], count: 1 },
       { find },
@@ -64,7 +68,7 @@ it("ends a connector's message at the status, in the log and in an alert", async
     named: [{ errorType: 'JOB_NO_RETRIES', errorMessage, createdMs: 0 }],
     count: 1,
   });
-  const alerts = new ServerAlertSource({ readModel: { find: async () => ({ errorMessage }) } }, []);
+  const alerts = new ServerAlertSource({ readModel: { find: async () => ({ errorMessage }) } }, () => []);
 
   expect(lines[0].split(': ').at(-1)).toBe(`"${status}"`);
   for (const condition of [{ incident: { key: '1' } }, { jobKey: '1' }])

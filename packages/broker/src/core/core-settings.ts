@@ -14,6 +14,8 @@ export interface CoreSettings {
   readonly clusterFeatureLevel?: (() => number) | undefined;
   /** How long a new leader times out no job, because the job's completion may be waiting in a gateway for this leader. */
   readonly jobTimeoutGraceMs?: number | undefined;
+  /** Whether the leader processes nothing before it has been given the rules of the installation (ADR 340). */
+  readonly awaitsRules?: boolean | undefined;
   /** The position that this replica's read model has reached; undefined while no read model is being written. */
   readonly historyPosition?: (() => number | undefined) | undefined;
 }

@@ -5,8 +5,8 @@
  * Invariants:
  * 1. Commands are processed one turn at a time, in log order unless they are postponed (command-scheduler.ts).
  * 2. The responses and other side effects of a turn are released in log order, and only when its batch is durable.
- * 3. While processing is paused, commands are only written to the log. Without disk space, turns run only to cancel or suspend
- * instances.
+ * 3. While processing is paused or the rules are unknown, commands are only written to the log. Without disk space, turns run
+ * only to cancel or suspend instances.
  * 4. The same calls with the same times give the same batches, byte by byte.
  */
 import {
@@ -16,6 +16,7 @@ import {
   type DueCommand,
   type Engine,
   type EngineResponse,
+  type EngineSettings,
   type PostCommitTask,
   type RequestId,
 } from '@grevy/engine';
@@ -76,7 +77,8 @@ export class PartitionCore {
   /** The commands that the scheduled checks send to other partitions in the next turn. */
   #repeated: PostCommitTask[] = [];
   #phase: CorePhase = 'LEADING';
-  #isPaused = false;
+  #isPausedByCaller = false;
+  #awaitsRules: boolean;
   #hasDiskSpace = true;
   /** The bytes that have been written since the disk fell below its free-space threshold. */
   #remedyBytes = 0;
@@ -103,6 +105,7 @@ export class PartitionCore {
       skippedCommands,
       historyPosition,
       jobTimeoutGraceMs = 0,
+      awaitsRules = false,
       clusterFeatureLevel = () => LATEST_FEATURE_LEVEL,
     }: CoreSettings,
     at: Moment,
@@ -142,7 +145,8 @@ export class PartitionCore {
           partitionId === this.partitionId ? this.#logged.queued.length === 0 : isSettled(partitionId);
       },
     };
-    outlet.write(termCommands(engine, position));
+    this.#awaitsRules = awaitsRules;
+    if (!awaitsRules) outlet.write(termCommands(engine, position));
     this.#checks = new ScheduledChecks(engine, outlet, checks, at, jobTimeoutGraceMs);
   }
 
@@ -170,7 +174,7 @@ export class PartitionCore {
   }
 
   get isPaused(): boolean {
-    return this.#isPaused;
+    return this.#isPausedByCaller;
   }
 
   get hasDiskSpace(): boolean {
@@ -265,12 +269,21 @@ export class PartitionCore {
 
   /** A paused core still writes commands to the log, but processes none and checks no due dates. */
   pause(): void {
-    this.#isPaused = true;
+    this.#isPausedByCaller = true;
   }
 
   resume(): void {
     if (this.#isPaused) this.#checks.resumed();
-    this.#isPaused = false;
+    this.#isPausedByCaller = false;
+  }
+
+  /** Processes by these settings from now on, and stores the listeners and job policies that they change. */
+  followRules(settings: Partial<EngineSettings>): void {
+    if (this.#phase !== 'LEADING') return;
+    this.engine.configure(settings);
+    if (this.#awaitsRules) this.#checks.resumed();
+    this.#awaitsRules = false;
+    for (const command of termCommands(this.engine, this.#lastPosition)) this.#push(command);
   }
 
   /**
@@ -423,6 +436,10 @@ export class PartitionCore {
   /** The number of commands that would be processed before a command that arrives now. */
   get #queuedCommands(): number {
     return this.#incoming.length + this.#logged.queued.length;
+  }
+
+  get #isPaused(): boolean {
+    return this.#isPausedByCaller || this.#awaitsRules;
   }
 
   get #runsRemedy(): boolean {

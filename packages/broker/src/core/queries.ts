@@ -61,6 +61,9 @@ function resultOfQuery<V extends ValueType>(
   if (request.valueType === 'PURGE') {
     return { valueType: 'PURGE', intent: 'QUERIED', key: NO_KEY, value: runningPurge(state) };
   }
+  if (request.valueType === 'RULES') {
+    return { valueType: 'RULES', intent: 'QUERIED', key: NO_KEY, value: state.rules.value };
+  }
   if (request.valueType === 'SCALE') {
     return { valueType: 'SCALE', intent: 'QUERIED', key: NO_KEY, value: scalingProgress(engine) };
   }

@@ -54,6 +54,8 @@ const CLASSES: { readonly [V in ValueType as CommandIntentOf<V> extends never ? 
   // deleted data by its deadline.
   SIGN_OUT: ['repair', 'CREATE'],
   COMPACTION_POINT: ['repair', 'MARK'],
+  // Added protection must not wait for the load to end.
+  RULES: ['repair', 'STORE'],
   // A purge is exempt from back-pressure, because a test may have left a process that keeps the partition busy forever.
   PURGE: ['repair', 'PURGE'],
   AUDIT_ENTRY: ['repair'],

@@ -1,13 +1,13 @@
 /**
- * Remembers whether processing or exporting is paused and whether the disk is full. These apply to all partitions of a broker, so
- * a partition that opens later must be told too.
+ * Remembers whether processing or exporting is paused, whether the disk is full, and the rules. These apply to all partitions of
+ * a broker, so a partition that opens later must be told too.
  */
 import type { PartitionOperation } from '@grevy/management';
 import { readPauseFile } from '../exporting/pause-file.js';
 import type { PartitionPort } from '../partition/partition-port.js';
 import { isProcessingPaused } from '../partition/processing-pause-file.js';
 
-type Subject = 'processing' | 'exporting' | 'disk';
+type Subject = 'processing' | 'exporting' | 'disk' | 'rules';
 
 const SUBJECTS: Readonly<Partial<Record<PartitionOperation['kind'], Subject>>> = {
   'pause-processing': 'processing',
@@ -16,6 +16,7 @@ const SUBJECTS: Readonly<Partial<Record<PartitionOperation['kind'], Subject>>> =
   'soft-pause-exporting': 'exporting',
   'resume-exporting': 'exporting',
   'disk-space': 'disk',
+  'follow-rules': 'rules',
 };
 
 export class StandingOperations {

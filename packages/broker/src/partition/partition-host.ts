@@ -117,7 +117,9 @@ export class PartitionHost implements PartitionPort {
     if (
       this.replica.exporting.stopsCommands &&
       leader.health !== 'DEAD' &&
-      request.inquiresAfter === undefined
+      request.inquiresAfter === undefined &&
+      // Without the rules, the management port stays closed, and that is where the exporter is dealt with.
+      request.valueType !== 'RULES'
     ) {
       respond({ kind: 'failed', code: 'RESOURCE_EXHAUSTED', message: commandsWait(this.partitionId) });
       return undefined;
@@ -166,6 +168,8 @@ export class PartitionHost implements PartitionPort {
       case 'disk-space':
         replica.exporting.setDiskFull(!operation.isEnough);
         return this.#processing.setBlocked('disk-space', !operation.isEnough);
+      case 'follow-rules':
+        return this.#processing.followRules(operation.engineSettings);
       case 'begin-backup':
         return replica.beginBackup(operation.directory);
       case 'hold-for-backup':

@@ -19,6 +19,7 @@ import {
   type Engine,
   type DueCommand,
   type EngineEnvironment,
+  type EngineSettings,
   type RequestId,
   type StateSettings,
 } from '@grevy/engine';
@@ -275,6 +276,11 @@ export class Partition {
   resume(): void {
     this.#requireAlive();
     this.core.resume();
+    this.#wake();
+  }
+
+  followRules(settings: Partial<EngineSettings>): void {
+    this.core.followRules(settings);
     this.#wake();
   }
 

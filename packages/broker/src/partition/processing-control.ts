@@ -1,4 +1,5 @@
-/** Controls whether a replica processes commands. Pauses and write blockers stay in force when the replica's role changes. */
+/** Controls whether a replica processes commands. Pauses, write blockers and rules stay in force when the replica's role changes. */
+import type { EngineSettings } from '@grevy/engine';
 import type { Partition } from './partition.js';
 import { isProcessingPaused, storeProcessingPaused } from './processing-pause-file.js';
 
@@ -14,6 +15,7 @@ export class ProcessingControl {
   readonly #blockers = new Set<WriteBlocker>();
   #leader: Partition | undefined;
   #isPaused: boolean;
+  #rules: Partial<EngineSettings> | undefined;
 
   /**
    * Creates the control, and restores a pause from before a restart.
@@ -50,6 +52,12 @@ export class ProcessingControl {
     this.#leader = partition;
     this.#admitCommands();
     if (this.#isPaused) partition?.pause();
+    if (this.#rules !== undefined) partition?.followRules(this.#rules);
+  }
+
+  followRules(settings: Partial<EngineSettings>): void {
+    this.#rules = settings;
+    this.#leader?.followRules(settings);
   }
 
   /**

@@ -29,7 +29,8 @@ export async function prepareConnectors(
   if (missing !== undefined) throw new UsageFailure(`--connectors needs ${missing}`);
   const options = await optionsOfFlags(flags);
   return ({ gatewayAddress, restAddress = gatewayAddress, managementAddress }) => {
-    const { tls, contextPath = '', maskedVariables = [] } = settings.rest ?? {};
+    const { tls, contextPath = '', maskedVariables: own = [] } = settings.rest ?? {};
+    const maskedVariables = settings.rules?.masks ?? own;
     const client = {
       environment: clientEnvironment,
       host: hostToCall(gatewayAddress),

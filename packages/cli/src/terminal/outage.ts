@@ -54,13 +54,18 @@ export function outageBehind(error: GatewayError): string | undefined {
 }
 
 /**
- * Returns advice if a sign-in was rejected because partition 1, which has the identity data, is unavailable. The gateway then
+ * Returns advice if a sign-in was rejected because partition 1, which has the identity data and the rules, is unavailable. The gateway then
  * refuses the topology request too, so this rejection is the only sign of the outage.
  */
 export function signInOutageAdvice(rejection: string): string | undefined {
   const kind = errorReasonOf(rejection)?.kind;
-  if (kind !== 'IDENTITY_UNAVAILABLE' && kind !== 'IDENTITY_NOT_LOADED' && kind !== 'SIGN_OUTS_UNAVAILABLE')
-    return undefined;
+  const kinds = [
+    'IDENTITY_UNAVAILABLE',
+    'IDENTITY_NOT_LOADED',
+    'SIGN_OUTS_UNAVAILABLE',
+    'RULES_UNKNOWN',
+  ] as const;
+  if (!kinds.some((each) => each === kind)) return undefined;
   return `Partition 1 has no healthy leader, or the gateway reaches no broker because ${NO_BROKER_CAUSES}. ${LOG_ADVICE}`;
 }
 

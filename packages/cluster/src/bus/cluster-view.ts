@@ -44,15 +44,13 @@ export class ClusterView {
   #changed: AnnouncedCluster | undefined;
   #shown = '';
 
-  /** @param isUsable selects the brokers that this process may use */
   constructor(
     channel: ClusterChannel,
     private readonly runtime: Pick<Runtime, 'after' | 'monotonicMs'>,
-    isUsable: (heartbeat: NodeHeartbeat) => boolean = () => true,
   ) {
     this.#unsubscribe = channel.subscribe('beat', ({ bytes }) => {
       const heartbeat = decodeHeartbeat(bytes);
-      if (heartbeat !== undefined && isUsable(heartbeat)) this.#heard(heartbeat);
+      if (heartbeat !== undefined) this.#heard(heartbeat);
     });
   }
 

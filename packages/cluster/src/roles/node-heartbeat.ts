@@ -71,7 +71,7 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly member: string;
   /** Whether the broker belongs to a copy of a cluster that was restored from a backup. */
   readonly isCopy?: true;
-  /** What the broker's settings say about the credentials of clients. Releases before 2.0 omit this. */
+  /** What the broker's settings say about the credentials of clients. Gateways read it until the cluster has stored its rules. */
   readonly credentials?: MemberSettings['credentials'];
   readonly version: string;
   /** The address that is advertised to clients. */

@@ -54,7 +54,7 @@ function givenSettings(configuration: Configuration): readonly EffectiveSetting[
   });
 }
 
-function formatValue(raw: RawValue): string {
+export function formatValue(raw: RawValue): string {
   const text = (typeof raw === 'string' ? raw : raw.join(', ')).replaceAll(USER_INFO, `//${MASK}@`);
   const secret = INNER_SECRET.exec(text);
   return secret === null ? text : text.slice(0, secret.index + secret[0].length) + MASK;

@@ -26,6 +26,7 @@ export const DATA_SETTINGS = inTopic('storage', {
   'zeebe.broker.data.directory': text({
     default: './grevy-data',
     alias: '--data',
+    scope: 'node',
     documentation: 'Directory for all data of a broker, such as the log, the state and the read model.',
   }),
   'zeebe.broker.data.runtimeDirectory': optionalText({
@@ -36,12 +37,14 @@ export const DATA_SETTINGS = inTopic('storage', {
     field: 'partitions.log.segmentBytes',
     default: SEGMENT_BYTES,
     min: 1024 * 1024,
+    scope: 'node',
     documentation: 'Size of one log segment. Disk space is reserved and freed in steps of this size.',
   }),
   'grevy.data.stateMemory': dataSize({
     field: 'partitions.state.budgetBytes',
     default: STATE_BUDGET_BYTES,
     min: 16 * 1024,
+    scope: 'node',
     documentation:
       'Memory for the instances, jobs, variables and messages of each partition. The rest stays on disk and is read on demand.',
   }),
@@ -49,6 +52,7 @@ export const DATA_SETTINGS = inTopic('storage', {
     field: 'server.erasureDeadlineMs',
     default: ERASURE_DEADLINE_MS,
     min: ONE_MINUTE_MS,
+    scope: { stricter: 'lower' },
     documentation:
       'The time within which deleted and expired data is physically removed from the broker’s files, so that later backups do not contain it.',
   }),
@@ -62,37 +66,44 @@ export const DATA_SETTINGS = inTopic('storage', {
     default: CHECKPOINT_PERIOD_MS,
     min: ONE_MINUTE_MS,
     boundsError: 'Snapshot period {} needs to be larger then or equals to one minute.',
+    scope: 'node',
     documentation:
       'How often a checkpoint of the state is written. A restart replays the log from the last one.',
   }),
   'zeebe.broker.data.disk.enableMonitoring': toggle({
     default: true,
+    scope: 'node',
     documentation: 'Whether free disk space is monitored.',
   }),
   'zeebe.broker.data.disk.monitoringInterval': duration({
     default: '1s',
     min: 1,
+    scope: 'node',
     documentation: 'How often free disk space is checked.',
   }),
   'zeebe.broker.data.disk.freeSpace.processing': dataSize({
     default: '2GB',
     min: 0,
+    scope: 'node',
     documentation: 'Below this much free space, commands are rejected and processing pauses.',
   }),
   'zeebe.broker.data.disk.freeSpace.replication': dataSize({
     default: '1GB',
     min: 0,
+    scope: 'node',
     documentation:
       'Below this much free space, an error is logged, and a broker in a cluster stops leading and replicating.',
   }),
   'zeebe.broker.data.diskUsageMonitoringEnabled': toggle({
     default: true,
+    scope: 'node',
     documentation: 'Deprecated. Use `disk.enableMonitoring`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageCommandWatermark': decimal({
     default: 0.97,
     min: 0,
     max: 1,
+    scope: 'node',
     documentation:
       'Deprecated: the threshold for processing, as the used fraction of the disk. Use `disk.freeSpace.processing`, which takes precedence.',
   }),
@@ -100,12 +111,14 @@ export const DATA_SETTINGS = inTopic('storage', {
     default: 0.99,
     min: 0,
     max: 1,
+    scope: 'node',
     documentation:
       'Deprecated: the threshold for replication, as the used fraction of the disk. Use `disk.freeSpace.replication`, which takes precedence.',
   }),
   'zeebe.broker.data.diskUsageMonitoringInterval': duration({
     default: '1s',
     min: 1,
+    scope: 'node',
     documentation: 'Deprecated. Use `disk.monitoringInterval`, which takes precedence.',
   }),
 });
@@ -113,11 +126,13 @@ export const DATA_SETTINGS = inTopic('storage', {
 export const BACKUP_SETTINGS = inTopic('backups', {
   'zeebe.broker.data.backup.store': choice(['NONE', 'FILESYSTEM', 'S3', 'GCS', 'AZURE'], {
     default: 'NONE',
+    scope: 'node',
     documentation:
       'Where backups are stored. `FILESYSTEM` is a directory. GCS and AZURE are not supported and prevent the start.',
   }),
   'zeebe.broker.data.backup.schedule': text({
     default: 'none',
+    scope: 'node',
     documentation:
       'When backups are taken: an interval such as `PT6H`, a cron expression with six fields such as `0 30 2 * * *`, or `none`.',
   }),
@@ -125,43 +140,54 @@ export const BACKUP_SETTINGS = inTopic('backups', {
     default: 'unlimited',
     min: 1_000,
     minError: 'expected at least one second, such as P7D or 12h',
+    scope: 'node',
     documentation: 'Scheduled backups that are older than this are deleted, except the newest complete one.',
   }),
   'zeebe.broker.data.backup.retention.cleanupSchedule': text({
     default: 'PT1H',
+    scope: 'node',
     documentation: 'When expired backups are deleted: an interval, a cron expression, or `none`.',
   }),
   'zeebe.broker.data.backup.retention.includeManual': toggle({
     default: false,
+    scope: 'node',
     documentation: 'Whether the retention window also applies to backups that were taken manually.',
   }),
   'zeebe.broker.data.backup.filesystem.basePath': optionalText({
+    scope: 'node',
     documentation: 'Directory for backups; the brokers of a cluster share it.',
   }),
   'zeebe.broker.data.backup.s3.bucketName': optionalText({
+    scope: 'node',
     documentation: 'Bucket for backups.',
   }),
   'zeebe.broker.data.backup.s3.endpoint': optionalText({
+    scope: 'node',
     documentation: 'URL of an S3-compatible server, if it is not Amazon S3.',
   }),
   'zeebe.broker.data.backup.s3.region': text({
     default: 'us-east-1',
+    scope: 'node',
     documentation: 'Region of the bucket. If it is not set, `AWS_REGION` applies before the default.',
   }),
   'zeebe.broker.data.backup.s3.accessKey': optionalText({
+    scope: 'node',
     documentation:
       'Access key ID. Without keys, the credentials come from the AWS environment variables, the profile, or the IAM role of the pod, task or instance.',
   }),
   'zeebe.broker.data.backup.s3.secretKey': optionalText({
+    scope: 'node',
     documentation: 'Secret access key.',
   }),
   'zeebe.broker.data.backup.s3.basePath': optionalText({
     field: 'backupBucket.basePath',
+    scope: 'node',
     documentation: 'Prefix for all object names, so that several clusters can share a bucket.',
   }),
   'zeebe.broker.data.backup.s3.forcePathStyleAccess': toggle({
     field: 'backupBucket.hasPathStyle',
     default: false,
+    scope: 'node',
     documentation:
       'Whether to put the bucket in the URL path instead of the host name, as many S3-compatible servers require.',
   }),
@@ -169,6 +195,7 @@ export const BACKUP_SETTINGS = inTopic('backups', {
     field: 'backupBucket.timeoutMs',
     default: 'PT180S',
     min: 1,
+    scope: 'node',
     documentation: 'Timeout of one S3 call.',
   }),
   'zeebe.broker.data.backup.s3.compression': optionalText({

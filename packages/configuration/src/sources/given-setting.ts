@@ -7,7 +7,9 @@ export type Origin =
   | { readonly kind: 'environment'; readonly variable: string }
   | { readonly kind: 'flag'; readonly flag: string }
   /** The value is derived from other settings, and not given by any source. */
-  | { readonly kind: 'derived'; readonly reason: string };
+  | { readonly kind: 'derived'; readonly reason: string }
+  /** The value is a rule that the installation has stored. */
+  | { readonly kind: 'rule' };
 
 export interface GivenSetting {
   /** The segments of the setting's name as they were written, from outermost to innermost. */
@@ -28,6 +30,8 @@ export function originText(origin: Origin): string {
       return origin.flag;
     case 'derived':
       return origin.reason;
+    case 'rule':
+      return 'a rule of the installation';
   }
 }
 

@@ -6,6 +6,7 @@
 import type { Topic } from '../settings/topics.js';
 import { APPLIED, type Effect, type Listing } from './setting.js';
 import type { RawValue } from './raw-value.js';
+import type { Scope } from './scope.js';
 
 /** Nested names with texts (or lists of them) as leaves. */
 export interface SettingTree {
@@ -19,6 +20,7 @@ export interface TreeSetting {
   /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
+  readonly scope: Scope;
   /**
    * The maximum number of segments in a name below the prefix. If an environment variable has more parts than that, the extra
    * parts are joined to the last segment, without their underscores.
@@ -31,8 +33,8 @@ export interface TreeSetting {
 export function tree(
   entry: Listing & Pick<TreeSetting, 'documentation'> & Partial<Pick<TreeSetting, 'depth' | 'isList'>>,
 ): TreeSetting {
-  const { documentation, topic, effect = APPLIED, depth = Infinity, isList = false } = entry;
-  return { type: 'map', documentation, topic, effect, depth, isList };
+  const { documentation, topic, effect = APPLIED, scope = 'node', depth = Infinity, isList = false } = entry;
+  return { type: 'map', documentation, topic, effect, scope, depth, isList };
 }
 
 export function isTree(value: RawValue | SettingTree | undefined): value is SettingTree {

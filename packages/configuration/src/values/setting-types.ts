@@ -138,6 +138,17 @@ export function lowestKey<Field extends string = never>(
   return optional(entry, 'key', AMOUNT_SCHEMA, 'a key', parseLowestKey);
 }
 
+/** Declares a setting that takes the ID of a time zone, such as `Europe/Berlin`. */
+export function timeZone(entry: Entry<never>): Setting<string | undefined, never> {
+  return optional(entry, 'string', TEXT_SCHEMA, 'a time zone', (given) => {
+    try {
+      return Intl.DateTimeFormat('en', { timeZone: given }).resolvedOptions().timeZone;
+    } catch {
+      throw new ValueFailure(`expected a time zone such as Europe/Berlin, but got "${given}"`);
+    }
+  });
+}
+
 /**
  * Declares a setting that takes one of several words, in any case. If `otherwise` is given, it is the value for any unknown word.
  */
@@ -243,14 +254,26 @@ function optional<T, Field extends string>(
 }
 
 function setting<T, Field extends string>(
-  { documentation, topic, effect = APPLIED, field, alias }: Entry<Field>,
+  { documentation, topic, effect = APPLIED, scope = 'node', field, alias }: Entry<Field>,
   type: string,
   defaultValue: T,
   defaultText: string,
   schema: JsonSchema,
   parse: (raw: RawValue) => T,
 ): Setting<T, Field> {
-  return { type, defaultValue, defaultText, documentation, topic, effect, field, alias, schema, parse };
+  return {
+    type,
+    defaultValue,
+    defaultText,
+    documentation,
+    topic,
+    effect,
+    scope,
+    field,
+    alias,
+    schema,
+    parse,
+  };
 }
 
 function bounded(

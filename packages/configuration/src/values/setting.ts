@@ -1,6 +1,7 @@
 /** The description of one setting: its type, default, limits and meaning, and whether Grevy applies it. */
 import type { Topic } from '../settings/topics.js';
 import type { RawValue } from './raw-value.js';
+import type { Scope } from './scope.js';
 
 /** Whether a setting does something. A setting without effect is accepted, so that existing files work, and is reported once. */
 export type Effect =
@@ -12,10 +13,10 @@ export type Effect =
 
 export type NoEffect = Extract<Effect, { readonly kind: 'none' }>;
 
-/** Where the configuration reference lists a setting: under a topic, or in the list of settings that have no effect. */
+/** A setting with an effect needs a scope, and the configuration reference lists it under a topic. The others have a list of their own. */
 export type Listing =
-  | { readonly topic?: Topic; readonly effect?: Exclude<Effect, NoEffect> }
-  | { readonly topic?: never; readonly effect: NoEffect };
+  | { readonly topic?: Topic; readonly scope: Scope; readonly effect?: Exclude<Effect, NoEffect> }
+  | { readonly topic?: never; readonly scope?: never; readonly effect: NoEffect };
 
 /** A fragment of a JSON schema (draft 2020-12). */
 export type JsonSchema = Readonly<Record<string, unknown>>;
@@ -35,6 +36,7 @@ export interface Setting<T, Field extends string = string> {
   /** The section of the reference page that lists the setting. It is undefined for a setting without effect. */
   readonly topic: Topic | undefined;
   readonly effect: Effect;
+  readonly scope: Scope;
   /**
    * The property that receives the value in the options of the server component that uses the setting. It is undefined if the
    * value is not passed on directly.

@@ -18,7 +18,9 @@ export class Chains {
   readonly #byDueTimer = new RecentMap<Key, Chain>(MAX_REMEMBERED_DUE_TIMERS);
   readonly #byStop = new RecentMap<string, Chain>(MAX_REMEMBERED_STOPS);
 
-  constructor(private readonly environment: Pick<EngineEnvironment, 'partitionId' | 'limits'>) {}
+  constructor(
+    private readonly engine: { readonly environment: Pick<EngineEnvironment, 'partitionId' | 'limits'> },
+  ) {}
 
   /**
    * Returns the chain to which a command from a client or a scheduled check belongs. That is a new chain, unless the command
@@ -30,13 +32,13 @@ export class Chains {
   }
 
   begin(position: number, isOfRemedy = false): Chain {
-    const { partitionId, limits } = this.environment;
+    const { partitionId, limits } = this.engine.environment;
     return new Chain((position % POSITION_RANGE) * PARTITION_RANGE + partitionId, limits, isOfRemedy);
   }
 
   /** Returns the chain (a sequence of commands with a shared step budget) that a command from another partition continues. */
   arrived(trace: ChainTrace): Chain {
-    const chain = this.#byId.get(trace.id) ?? new Chain(trace.id, this.environment.limits);
+    const chain = this.#byId.get(trace.id) ?? new Chain(trace.id, this.engine.environment.limits);
     this.#byId.set(trace.id, chain);
     chain.arrived(trace);
     return chain;

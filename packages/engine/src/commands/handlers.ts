@@ -119,6 +119,7 @@ import {
   finishScaleUp,
 } from './scale/receive-steps.js';
 import { deleteExpiredPeople, deletePerson, markAsLeft, markAsReturned, rememberPerson } from './person.js';
+import { storeRules } from './rules.js';
 import { createSignOut } from './sign-out.js';
 import { claimWebhook } from './webhook-claim.js';
 import { scaleUp } from './scale/scale-up.js';
@@ -246,6 +247,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     RETURN: markAsReturned,
   },
   PEOPLE_QUERY: { QUERY: SKIPPED },
+  RULES: { STORE: storeRules, QUERY: SKIPPED },
   SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {
     SCALE_UP: scaleUp,

@@ -505,6 +505,7 @@ export const APPLIERS: { readonly [V in WithEvents]: AppliersByIntent<V> } = {
     DELETED: [(state, key, { username }) => state.people.delete(key, username)],
   },
   PEOPLE_QUERY: { QUERIED: [noChange] },
+  RULES: { STORED: [(state, _key, value) => state.rules.replace(value)], QUERIED: [noChange] },
   SIGN_OUT: {
     CREATED: [(state, key, value) => state.signOuts.add(key, value)],
     EXPIRED: [(state, key) => state.signOuts.delete(key)],

@@ -5,8 +5,8 @@ import type { TableName } from '../state/table-scopes.js';
 import type { Applier } from './applier.js';
 
 /**
- * The tables that survive a purge. They describe the partition and its links to other partitions, or keep a signed-out cookie
- * invalid. Every other table is emptied, including any that is added later.
+ * The tables that survive a purge. They describe the partition and its links to other partitions, or keep the protection of the
+ * installation and a signed-out cookie invalid. Every other table is emptied, including any that is added later.
  */
 const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'purges',
@@ -20,6 +20,7 @@ const KEPT_TABLES: ReadonlySet<TableName> = new Set([
   'outbox-queues',
   'pending-distributions',
   'sign-outs',
+  'rules',
 ]);
 
 /**

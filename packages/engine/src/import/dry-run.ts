@@ -93,7 +93,7 @@ export function startImportDryRun(target: DryRunTarget): ImportDryRun {
         undefined,
         new Map(),
         new LoopCaches(),
-        new Chains(environment),
+        new Chains({ environment }),
       ),
     );
     if (isKept) state.commit();

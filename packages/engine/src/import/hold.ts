@@ -36,6 +36,7 @@ const IS_ALLOWED: Readonly<Record<WithCommands, boolean>> = {
   PURGE: true,
   READY_ROLE: true,
   ROLE: true,
+  RULES: true,
   SIGN_OUT: true,
   TENANT: true,
   USER: true,

@@ -106,6 +106,7 @@ export const IMPORT_RULES = {
   scaling: 'untouched',
   people: 'untouched',
   'people-summary': 'untouched',
+  rules: 'untouched',
   'sign-outs': 'untouched',
   'webhook-claims': 'untouched',
 } as const satisfies Readonly<Record<TableName, ImportRule>>;

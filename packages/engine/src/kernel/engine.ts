@@ -26,7 +26,7 @@ import type { EngineState } from '../state/engine-state.js';
 import { bannedFromOutside, dropIfBanned, resultOfBanned } from './banning.js';
 import { Batch, fitsIntoBatch } from './batch.js';
 import { CompactBudget, CompactProcessing, isRetriedCompactly } from './compact-batch.js';
-import type { EngineEnvironment } from './environment.js';
+import type { EngineEnvironment, EngineSettings } from './environment.js';
 import { BatchSizeExceededError } from './errors.js';
 import { EXPRESSION_STEPS_PER_MS } from './expression-budget.js';
 import { checkFeatureLevel } from './feature-level-check.js';
@@ -79,13 +79,19 @@ export class Engine {
 
   constructor(
     readonly state: EngineState,
-    readonly environment: EngineEnvironment,
+    public environment: EngineEnvironment,
   ) {
     checkedLimits(environment.limits);
-    this.chains = new Chains(environment);
+    this.chains = new Chains(this);
     // Apply the configured lower bound for keys immediately. The event LOWEST_KEY RAISED stores the same bound, but that event
     // is written only after the commands that already wait on the log.
     state.keys.setLowestCounter(environment.lowestKeyCounter ?? 0);
+  }
+
+  /** Replaces settings between two commands. Events do not depend on them, so a replay stays the same. */
+  configure(settings: Partial<EngineSettings>): void {
+    this.environment = { ...this.environment, ...settings };
+    checkedLimits(this.environment.limits);
   }
 
   /**

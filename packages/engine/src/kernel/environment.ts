@@ -1,4 +1,4 @@
-/** The environment that an engine gets once, when it is created: its identity, its limits, and the few functions that it may call. */
+/** The environment of an engine: its identity, its limits, and the few functions that it may call. */
 import type { InputOf } from '@grevy/protocol';
 import type { JobStreamRegistry } from './job-streams.js';
 import type { EngineLimits } from '../limits.js';
@@ -37,9 +37,8 @@ export interface EngineSettings {
   /** The job policies of the configuration (spec 38 §1). */
   readonly jobPolicies?: readonly InputOf<'JOB_POLICY'>[];
   /** The backoff of failed jobs for which neither the worker nor a policy sets one (spec 38 §2). */
-  readonly defaultJobBackoff?: Readonly<
-    Record<'initialBackoffMs' | 'backoffFactorPercent' | 'maxBackoffMs', number>
-  >;
+  readonly defaultJobBackoff?:
+    Readonly<Record<'initialBackoffMs' | 'backoffFactorPercent' | 'maxBackoffMs', number>> | undefined;
 }
 
 export interface EngineEnvironment extends EngineSettings {

@@ -67,6 +67,7 @@ import { runtimeInstructions } from './runtime-instructions.js';
 import { scalingStatus } from './scaling.js';
 import { People } from './people.js';
 import { SignOuts } from './sign-outs.js';
+import { StoredRules } from './stored-rules.js';
 import { WebhookClaims } from './webhook-claims.js';
 import { SignalSubscriptions } from './signal-subscriptions.js';
 import { Suspensions } from './suspensions.js';
@@ -202,6 +203,7 @@ export class EngineState extends EmptyState {
   readonly businessIdClaims = new BusinessIdClaims(this.tables);
   readonly clock = this.tables.singleRow('clock', entityCodec(clockSetting), SYSTEM_CLOCK);
   readonly people = new People(this.tables);
+  readonly rules = new StoredRules(this.tables);
   readonly signOuts = new SignOuts(this.tables);
   readonly webhookClaims = new WebhookClaims(this.tables);
   readonly featureLevel = new FeatureLevel(this.tables);

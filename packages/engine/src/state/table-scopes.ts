@@ -51,6 +51,7 @@ export const TABLE_SCOPES = {
   'initial-entries': 'local',
   people: 'local',
   'people-summary': 'local',
+  rules: 'local',
   'sign-outs': 'local',
   'webhook-claims': 'local',
   'compaction-point': 'local',

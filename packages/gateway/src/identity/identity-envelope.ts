@@ -1,4 +1,4 @@
-/** The address of the gateway's own requests to the partition that stores identity data, people and sign-outs. */
+/** The address of the gateway's own requests to the partition that stores identity data, people, sign-outs and rules. */
 import { IDENTITY_PARTITION_ID } from '@grevy/identity';
 import { DEFAULT_TENANT_ID, NO_KEY } from '@grevy/protocol';
 

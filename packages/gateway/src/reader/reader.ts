@@ -12,6 +12,7 @@ export interface ReaderOptions {
   readonly runtime: Runtime;
   readonly requestTimeoutMs: number;
   readonly expressionTimeoutMs?: number | undefined;
+  readonly zone?: string | undefined;
   readonly createThread: CreateReaderThread | undefined;
 }
 
@@ -27,10 +28,12 @@ export class Reader {
    */
   readonly #threads: Readonly<Record<TaskName, ReaderThread>> | undefined;
   readonly #expressionTimeoutMs: number | undefined;
+  readonly #zone: string | undefined;
 
-  constructor({ runtime, requestTimeoutMs, expressionTimeoutMs, createThread }: ReaderOptions) {
+  constructor({ runtime, requestTimeoutMs, expressionTimeoutMs, zone, createThread }: ReaderOptions) {
     this.#runtime = runtime;
     this.#expressionTimeoutMs = expressionTimeoutMs;
+    this.#zone = zone;
     if (createThread === undefined) return;
     const limits = {
       ...READER_THREAD_LIMITS,
@@ -89,6 +92,6 @@ export class Reader {
   }
 
   #clock(): ReaderTask['clock'] {
-    return { nowMs: this.#runtime.now(), zone: systemZone().id };
+    return { nowMs: this.#runtime.now(), zone: this.#zone ?? systemZone().id };
   }
 }

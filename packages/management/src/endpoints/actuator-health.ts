@@ -2,7 +2,7 @@
 import { getHeapStatistics } from 'node:v8';
 import type { Timer } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
-import { brokerHealth, type ObservedBroker } from '../broker-health.js';
+import { brokerHealth, isBrokerReady, type ObservedBroker } from '../broker-health.js';
 import { HEALTH_SAMPLE_PERIOD_MS, MAX_FORGIVEN_DOWNTIME_MS } from '../limits.js';
 import { json, NOT_FOUND, type Endpoint, type ManagementResponse } from '../endpoint.js';
 import { aggregated, upOrDown, type ComponentHealth, type HealthCheck } from '../health-component.js';
@@ -81,7 +81,8 @@ export function actuatorHealth(server: ObservedServer): ActuatorHealth {
   };
 }
 
-function checksOf({ broker, gatewayState }: ObservedServer) {
+function checksOf(server: ObservedServer) {
+  const { broker, gatewayState } = server;
   return {
     gatewayStarted: () => ({ status: STATUS_OF_GATEWAY[gatewayState()] }),
     gatewayClusterAwareness: () => upOrDown((broker()?.bus.topology()?.brokers.length ?? 0) > 0),
@@ -93,7 +94,7 @@ function checksOf({ broker, gatewayState }: ObservedServer) {
       ),
     memory: () => memory(LITTLE_MEMORY),
     brokerStartup: () => upOrDown(broker() !== undefined),
-    brokerReady: () => upOrDown(broker()?.isReady ?? false),
+    brokerReady: () => upOrDown(isBrokerReady(server)),
   } satisfies Readonly<Record<string, HealthCheck>>;
 }
 

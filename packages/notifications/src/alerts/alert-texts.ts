@@ -140,6 +140,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       BACKUP_OVERDUE: 'Backup overdue',
       RESTORED_COPY: 'Restored copy still running',
       RETENTION_UNCLEAR: 'Retention unclear',
+      SETTINGS_DIFFER: 'Settings differ',
       CERTIFICATE_EXPIRING: 'Certificate expiring',
     },
     labels: {
@@ -273,6 +274,7 @@ export const ALERT_TEXTS: Readonly<Record<NotificationLanguage, AlertTexts>> = {
       BACKUP_OVERDUE: 'Backup überfällig',
       RESTORED_COPY: 'Wiederhergestellte Kopie läuft noch',
       RETENTION_UNCLEAR: 'Aufbewahrungsfrist unklar',
+      SETTINGS_DIFFER: 'Einstellungen weichen ab',
       CERTIFICATE_EXPIRING: 'Zertifikat läuft ab',
     },
     labels: {

@@ -8,6 +8,7 @@ import type {
   ExporterContext,
   ExporterController,
   ExporterLogger,
+  ScheduledTask,
 } from '@grevy/exporter-api';
 import type { AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -16,6 +17,8 @@ import type { BroadcastChannel } from 'node:worker_threads';
 import { MAX_UNWRITTEN_ROWS } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
 import { Cleanup, type CleanupSettings } from '../retention/cleanup.js';
+import { followRetention } from '../retention/followed-retention.js';
+import type { Retention } from '../retention/remove-expired.js';
 import { type Pass, Sweep } from '../retention/sweep.js';
 import { InstanceTrimming } from '../retention/trim-instances.js';
 import { removeUnusedRows } from '../retention/unused-rows.js';
@@ -25,8 +28,10 @@ import { WrittenFile } from './written-file.js';
 import { awaitedChannel, writtenChannel, type Announced, type Awaited, type Written } from './written.js';
 
 /** The arguments of the exporter. They must be plain data, because they are sent to the exporting thread. */
-export interface ReadModelExporterArguments extends CleanupSettings {
+export interface ReadModelExporterArguments extends Omit<CleanupSettings, 'retention'> {
   readonly file: string;
+  /** With `followed`, the server publishes the retention once it knows it, and at each change. */
+  readonly retention: Retention | 'followed';
   /**
    * If the read model's database has a gap in its history that could not be filled, this is the reason. The exporter then writes
    * and acknowledges nothing, which keeps the log from being compacted.
@@ -75,10 +80,17 @@ export default class ReadModelExporter implements Exporter {
   }
 }
 
+interface Cleaning {
+  readonly cleanup: Cleanup;
+  readonly tasks: Set<ScheduledTask>;
+}
+
 class OpenReadModel {
   readonly #file: WrittenFile;
   readonly #projection: Projection;
-  readonly #cleanup: Cleanup;
+  /** The cleanup and its next steps. There is none while the retention is unknown. */
+  #cleaning: Cleaning | undefined;
+  readonly #stopFollowing: (() => void) | undefined;
   readonly #schedule: WriteSchedule;
   readonly #channel: BroadcastChannel;
   readonly #awaited: BroadcastChannel;
@@ -94,7 +106,6 @@ class OpenReadModel {
     const { file, projection } = WrittenFile.join(settings.file, partitionId);
     this.#file = file;
     this.#projection = projection;
-    this.#cleanup = new Cleanup(projection, settings);
     this.#schedule = new WriteSchedule({
       projection,
       file,
@@ -111,11 +122,8 @@ class OpenReadModel {
     if (this.#projection.writtenPosition > 0) {
       controller.updateLastExportedRecordPosition(this.#projection.writtenPosition);
     }
-    const firstCleanupMs = this.#cleanup.periodMs - staggerMs(this.#cleanup.periodMs, { partitionId });
-    this.#planCleanup(() => this.#cleanup.step(SYSTEM_RUNTIME.now(), () => this.#write()), firstCleanupMs);
-    const trimming = new InstanceTrimming(projection, settings.retention);
-    this.#planSweep((nowMs) => trimming.pass(nowMs));
-    this.#planSweep((nowMs) => removeUnusedRows(projection, settings.retention, nowMs));
+    if (settings.retention !== 'followed') this.#retain(settings.retention);
+    else this.#stopFollowing = followRetention(settings.file, (retention) => this.#retain(retention));
   }
 
   project(records: readonly AnyRecord[], lagRecords: number): void {
@@ -124,7 +132,7 @@ class OpenReadModel {
       for (const record of records) {
         if (record.position <= this.#projection.position) continue;
         this.#projection.apply(record);
-        this.#cleanup.observe(record);
+        this.#cleaning?.cleanup.observe(record);
       }
       if (this.#projection.unwritten >= MAX_UNWRITTEN_ROWS) this.#write();
       else this.#schedule.projected();
@@ -138,6 +146,7 @@ class OpenReadModel {
     try {
       this.#write();
     } finally {
+      this.#stopFollowing?.();
       this.#channel.close();
       this.#awaited.close();
       this.#file.leave(this.#projection);
@@ -162,23 +171,44 @@ class OpenReadModel {
     this.controller.reportBlocked?.(undefined);
   }
 
-  #planSweep(begin: (nowMs: number) => Pass): void {
-    const sweep = new Sweep(this.#projection, this.#cleanup, SYSTEM_RUNTIME, begin);
-    this.#planCleanup(() => sweep.step(() => this.#write()));
+  /** Removes history by this retention from now on. Rounds and passes that have begun under another one are abandoned. */
+  #retain(retention: Retention): void {
+    for (const task of this.#cleaning?.tasks ?? []) task.cancel();
+    const projection = this.#projection;
+    const cleanup = new Cleanup(projection, { ...this.settings, retention });
+    const cleaning = (this.#cleaning = { cleanup, tasks: new Set() });
+    const firstCleanupMs =
+      cleanup.periodMs - staggerMs(cleanup.periodMs, { partitionId: projection.partitionId });
+    this.#planCleanup(
+      cleaning,
+      () => cleanup.step(SYSTEM_RUNTIME.now(), () => this.#write()),
+      firstCleanupMs,
+    );
+    const trimming = new InstanceTrimming(projection, retention);
+    this.#planSweep(cleaning, (nowMs) => trimming.pass(nowMs));
+    this.#planSweep(cleaning, (nowMs) => removeUnusedRows(projection, retention, nowMs));
+  }
+
+  #planSweep(cleaning: Cleaning, begin: (nowMs: number) => Pass): void {
+    const sweep = new Sweep(this.#projection, cleaning.cleanup, SYSTEM_RUNTIME, begin);
+    this.#planCleanup(cleaning, () => sweep.step(() => this.#write()));
   }
 
   /**
    * Schedules the next step of a cleanup.
    * @param step runs one step and returns the milliseconds until the next one
    */
-  #planCleanup(step: () => number, delayMs = this.#cleanup.periodMs): void {
-    this.controller.scheduleCancellableTask(delayMs, () => {
-      let nextMs = this.#cleanup.periodMs;
+  #planCleanup(cleaning: Cleaning, step: () => number, delayMs = cleaning.cleanup.periodMs): void {
+    const task = this.controller.scheduleCancellableTask(delayMs, () => {
+      cleaning.tasks.delete(task);
+      if (cleaning !== this.#cleaning) return;
+      let nextMs = cleaning.cleanup.periodMs;
       this.#attempt(() => {
         nextMs = step();
       });
-      this.#planCleanup(step, nextMs);
+      this.#planCleanup(cleaning, step, nextMs);
     });
+    cleaning.tasks.add(task);
   }
 
   /** Runs the work, and schedules a retry of the write if the work fails. No record is acknowledged before it is written. */

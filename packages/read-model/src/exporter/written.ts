@@ -44,6 +44,11 @@ export function awaitedChannel(file: string): BroadcastChannel {
   return channel(`grevy-read-model awaited ${file}`);
 }
 
+/** Opens the channel on which the writing threads get a retention that changes while the server runs. */
+export function retentionChannel(file: string): BroadcastChannel {
+  return channel(`grevy-read-model retention ${file}`);
+}
+
 /** Opens a channel that reaches all threads and does not keep the process alive. */
 function channel(name: string): BroadcastChannel {
   const opened = new BroadcastChannel(name);

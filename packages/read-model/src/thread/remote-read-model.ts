@@ -53,7 +53,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     private readonly file: string,
     private readonly queries: FileQueries,
     private readonly runtime: Runtime,
-    private readonly retention: Retention,
+    private readonly retention: () => Retention,
   ) {
     super();
     this.#reading = new ReadingHealth(runtime);
@@ -95,7 +95,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
 
   override async progress(): Promise<readonly Progress[]> {
     const all = await super.progress();
-    return all.map((progress) => withoutExpiredGaps(progress, this.retention, this.runtime.now()));
+    return all.map((progress) => withoutExpiredGaps(progress, this.retention(), this.runtime.now()));
   }
 
   /** The newest known progress of a partition. */
@@ -103,7 +103,7 @@ export class RemoteReadModel extends RequestingReadModel implements ReadModel {
     const progress = this.#progress.get(partitionId);
     return progress === undefined
       ? { partitionId, position: 0, recordTimeMs: 0, completeSinceMs: undefined, gaps: [] }
-      : withoutExpiredGaps(progress, this.retention, this.runtime.now());
+      : withoutExpiredGaps(progress, this.retention(), this.runtime.now());
   }
 
   /** Records the progress of a partition, unless a later position is already known. */

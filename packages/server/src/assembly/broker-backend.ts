@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { type Broker, ConfigurationFile, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
 import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
-import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
+import { DEFAULT_RETENTION, type LogEnds, type Retention } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
@@ -52,6 +52,9 @@ import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
 import type { ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions, restServerState } from '../rest-server-state.js';
+import { followerOfBroker } from '../rules/broker-rules.js';
+import type { RuledOptions } from '../rules/effective-rules.js';
+import type { RulesFollower } from '../rules/rules-follower.js';
 import { BrokerScaling } from '../scaling/broker-scaling.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { scrubbedDocuments } from '../scrub/scrubbed-documents.js';
@@ -61,6 +64,7 @@ import type { ServerOptions } from '../server-options.js';
 import { openSecretFile, secretFileOf } from '../session-secret/secret-file.js';
 import { type OwnSecret, SharedSecret } from '../session-secret/shared-secret.js';
 import { EngineBackend } from './engine-backend.js';
+import { forwardingTo } from './forwarding.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
 interface StartedBroker {
@@ -96,6 +100,7 @@ export class BrokerBackend implements ServedBackend {
   #documents: ServerDocuments | undefined;
   #notifications: ServerNotifications | undefined;
   #problems: BrokerProblems | undefined;
+  #rules: RulesFollower | undefined;
   #scaling: BrokerScaling | undefined;
   #scrubber: Scrubber | undefined;
   #erasure: ErasureSchedule | undefined;
@@ -156,15 +161,18 @@ export class BrokerBackend implements ServedBackend {
       this.#backups,
       this.#connectors,
     );
+    const retention = () => this.#retention;
     return {
       bus,
       readModel: history?.readModel,
       state: {
         ...state,
-        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        get retention() {
+          return retention();
+        },
         releaseCopy: () => this.#releaseCopy(broker),
       },
-      documents: documents.stores,
+      documents: forwardingTo(() => documents.stores),
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock,
@@ -172,18 +180,15 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       observeGateways: (gateways) => {
         metrics.include(() => gateways.metrics());
-        const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
+        const [gateway, cluster] = [forwardingTo(() => gateways.services), this.#cluster?.requests];
         const survey = new WorkerSurvey({ gateway, broker, cluster, runtime: SYSTEM_RUNTIME });
         if (history !== undefined) {
           const problems = { readModel: history.readModel, bus, state, clock, survey, gateway };
           registerProblemMetrics(metrics.registry, problems, isReporting);
-          this.#notifications?.start({
-            broker,
-            history,
-            gateway,
-            problems,
-            neededDiskBytes: this.#neededDiskBytes,
-          });
+          const sources = { broker, history, gateway, problems, neededDiskBytes: this.#neededDiskBytes };
+          void (this.options.rules?.untilKnown() ?? Promise.resolve()).then(() =>
+            this.#notifications?.start(sources),
+          );
         }
         return survey;
       },
@@ -191,6 +196,7 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async close(): Promise<void> {
+    this.#rules?.close();
     this.#scrubber?.close();
     this.#problems?.close();
     await this.#erasure?.close();
@@ -207,8 +213,17 @@ export class BrokerBackend implements ServedBackend {
     return this.#engine.history;
   }
 
+  get #ruled(): RuledOptions {
+    return this.options.rules?.options ?? this.options;
+  }
+
+  get #retention(): Retention {
+    return this.#ruled.readModel?.retention ?? DEFAULT_RETENTION;
+  }
+
   get #documentDirectories(): readonly string[] {
-    const { dataDirectory, documents } = this.options;
+    const { dataDirectory } = this.options;
+    const { documents } = this.#ruled;
     const configured = Object.values(documents?.stores ?? {}).flatMap((store) =>
       store.kind === 'directory' && !this.#isCopy ? [store.directory] : [],
     );
@@ -217,7 +232,7 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async #startBroker(): Promise<StartedBroker> {
-    const { dataDirectory, gateway, logger } = this.options;
+    const { dataDirectory, gateway, rules, logger } = this.options;
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     // This check comes first, because joining a cluster already changes the data.
     await refuseUnfinishedRestore(dataDirectory);
@@ -232,7 +247,8 @@ export class BrokerBackend implements ServedBackend {
       );
     const clusterId = gateway?.settings?.clusterId;
     // If an embedding program says that variables are masked without naming them, the log hides all values.
-    const maskedVariables =
+    const maskedVariables = () =>
+      rules?.masks ??
       this.options.rest?.maskedVariables ??
       gateway?.settings?.hiddenNames ??
       (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
@@ -262,15 +278,17 @@ export class BrokerBackend implements ServedBackend {
       logger,
       history: this.#caseHistory(broker),
       isCopy: () => this.#isCopy,
+      rules,
     }));
+    this.#rules = rules && followerOfBroker(rules, broker, cluster?.requests, this.options);
     this.#backups = await this.#startBackups(broker, documents.builtIn);
     const nodeId = cluster?.requests.nodeId ?? 0;
     const disk = this.#diskProblems(broker, nodeId);
     registerDiskForecastMetric(broker.metrics.registry, disk);
     this.#problems = new BrokerProblems({
       retention: new RetentionProblems({
-        warnings: this.options.retentionWarnings ?? [],
-        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        warnings: () => this.#ruled.retentionWarnings ?? [],
+        retention: () => this.#retention,
         readModel: this.#history?.readModel,
         runtime: SYSTEM_RUNTIME,
         logger,
@@ -281,6 +299,7 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       history: this.#history && new HistoryProblems(broker, this.#history, nodeId),
       disk,
+      rules: this.#rules?.reports,
       copy: this.#isCopy
         ? new CopyProblem(broker.configuration, broker.adjustableClock ?? SYSTEM_RUNTIME)
         : undefined,
@@ -299,6 +318,7 @@ export class BrokerBackend implements ServedBackend {
         connectors: this.#connectors,
         documents: storage,
         sessionSecret: () => secret.read(),
+        rules: this.#rules,
         isCopy: this.#isCopy,
         releaseCopy: () => this.#releaseCopy(broker),
         backups: () => this.#backups,
@@ -308,8 +328,9 @@ export class BrokerBackend implements ServedBackend {
       };
       handleRequests(cluster.requests, asked);
     }
-    // This wait comes after the request handlers are installed, so that brokers that start together do not deadlock waiting for
-    // each other's read models.
+    // These waits come after the request handlers are installed, so that brokers that start together do not deadlock waiting for
+    // each other's settings and read models.
+    await this.#rules?.start(this.options.stopped);
     await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
@@ -321,14 +342,14 @@ export class BrokerBackend implements ServedBackend {
   }
 
   #diskProblems(broker: Broker, nodeId: number): DiskProblems | undefined {
-    const { dataDirectory, backups, readModel, logger } = this.options;
+    const { dataDirectory, backups, logger } = this.options;
     if (dataDirectory === undefined) return undefined;
     return new DiskProblems({
       nodeId,
       dataDirectory,
       disk: () => diskOf(this.#reporting(broker)),
       usage: new DiskUsage(dataDirectory, backups && 'directory' in backups ? backups.directory : undefined),
-      retention: readModel?.retention ?? DEFAULT_RETENTION,
+      retention: () => this.#retention,
       backups,
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       logger,
@@ -422,11 +443,16 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async #openNotifications(): Promise<ServerNotifications | undefined> {
-    const { notifications, readModel } = this.options;
+    const { notifications, readModel, rules } = this.options;
     if (notifications === undefined) return undefined;
     if (readModel === undefined) throw new Error('Notifications need the read model.');
     const { ServerNotifications } = await import('../notifications/server-notifications.js');
-    return new ServerNotifications(notifications);
+    return new ServerNotifications({
+      ...notifications,
+      get maskedVariables() {
+        return rules?.masks ?? notifications.maskedVariables;
+      },
+    });
   }
 
   #exporters(): readonly ExporterSpec[] {

@@ -3,6 +3,7 @@ import { Broker, type BrokerOptions } from '@grevy/broker';
 import { COPY_NOTICE } from '@grevy/protocol/restored-copy';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
+import type { ConfiguredBroker } from '../configuration/broker-options.js';
 import { checkedExportSettings } from '../configuration/postgresql-options.js';
 import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
 import type { EmbeddedOptions } from '../embedded-options.js';
@@ -12,12 +13,19 @@ import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
 import { readModelContext, type ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions } from '../rest-server-state.js';
+import type { ServerOptions } from '../server-options.js';
 import type { Backend, RunningBackend } from './assemble.js';
 
-type EngineOptions = EmbeddedOptions & Pick<BrokerOptions, 'logger'>;
+type EngineOptions = EmbeddedOptions & Pick<BrokerOptions, 'logger'> & Pick<ServerOptions, 'rules'>;
 
 export interface RunningEngine extends RunningBackend {
   readonly broker: Broker;
+}
+
+/** Returns the options of a broker whose partitions process nothing before they have the rules of the installation. */
+function awaitingRules(broker: ConfiguredBroker | undefined): ConfiguredBroker {
+  const processing = { ...broker?.partitions?.processing, awaitsRules: true };
+  return { ...broker, partitions: { ...broker?.partitions, processing } };
 }
 
 export class EngineBackend implements Backend<RunningEngine> {
@@ -48,7 +56,7 @@ export class EngineBackend implements Backend<RunningEngine> {
     ofServer: Partial<BrokerOptions> = {},
     startReadModel: (context: ReadModelContext) => Promise<ServerReadModel> = startSingleBrokerReadModel,
   ): Promise<RunningEngine> {
-    const { dataDirectory, partitionCount, readModel, logger } = this.options;
+    const { dataDirectory, partitionCount, readModel, rules, logger } = this.options;
     await refuseUnfinishedRestore(dataDirectory);
     const isCopy = await startsAsCopy(dataDirectory, ofServer.cluster?.configuration);
     if (isCopy) logger.warn({}, COPY_NOTICE);
@@ -65,12 +73,16 @@ export class EngineBackend implements Backend<RunningEngine> {
       startCompanion:
         readModel &&
         (async (partitions) => {
-          const context = { ...readModelContext(this.options, readModel, partitions), postgresql };
+          const context = {
+            ...readModelContext(this.options, readModel, partitions),
+            postgresql,
+            retentionSource: rules?.retention,
+          };
           return (this.#history = await this.steps.starting('read-model', () => startReadModel(context)));
         }),
       logger,
       ...ofServer,
-      ...this.options.broker,
+      ...(rules === undefined ? this.options.broker : awaitingRules(this.options.broker)),
     }));
     if (this.#history !== undefined) postgresql?.start(broker, this.#history.readModel);
     return {
@@ -90,10 +102,19 @@ export class EngineBackend implements Backend<RunningEngine> {
     if (history !== undefined) await this.steps.closing('read-model', () => history.close());
   }
 
-  async #openExport({ postgresql, readModel, logger }: EngineOptions): Promise<ServerExport | undefined> {
+  async #openExport({
+    postgresql,
+    readModel,
+    rules,
+    logger,
+  }: EngineOptions): Promise<ServerExport | undefined> {
     if (postgresql === undefined) return undefined;
     const settings = checkedExportSettings(postgresql, readModel !== undefined);
     const { ServerExport } = await import('../postgresql/server-export.js');
-    return new ServerExport(settings, logger);
+    const opened = new ServerExport(settings, logger, rules !== undefined);
+    rules?.onChange(
+      () => void opened.configure(checkedExportSettings(rules.options.postgresql ?? postgresql, true)),
+    );
+    return opened;
   }
 }

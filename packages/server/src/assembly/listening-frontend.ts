@@ -1,25 +1,38 @@
 /** The ports of a server or a standalone gateway: management endpoints, gRPC and the REST API. */
+import { isDeepStrictEqual } from 'node:util';
 import { managementEndpoints, type GatewayState, type ManagementServer } from '@grevy/management';
 import { publicReadModel } from '@grevy/read-model';
 import { type RestApi, type RestApiOptions, startRestApi } from '@grevy/rest';
+import { sleep, SYSTEM_RUNTIME } from '@grevy/runtime';
+import type { WorkerSurvey } from '../cluster/worker-survey.js';
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import { startGateways } from '../gateways/start-gateways.js';
-import { STOP_DRAIN_MS, STOP_GRACE_MS } from '../limits.js';
+import { REOPEN_PORTS_RETRY_MS, STOP_DRAIN_MS, STOP_GRACE_MS } from '../limits.js';
 import { openManagementPort } from '../management-port.js';
 import { registerCertificateMetrics } from '../metrics/certificate-metrics.js';
 import { GatewayMetrics, registerGatewayLoad, registerTopology } from '../metrics/gateway-metrics.js';
 import type { StepTimes } from '../metrics/step-times.js';
+import { type ClientOptions, clientOptionsOf } from '../rules/client-options.js';
 import type { ScalingClient } from '../scaling/scaling-client.js';
 import type { Server, ServerOptions } from '../server-options.js';
 import { ServerPurge } from '../server-purge.js';
 import { gatewayOptionsOf, restOptionsOf } from './api-options.js';
 import type { Frontend } from './assemble.js';
+import { forwardingTo } from './forwarding.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
 /** What `grevy dev` needs from the frontend of its server. */
 export interface DevelopmentHooks {
   /** Gets the parts behind the REST API, for callers in this process. */
   onRestApi(api: RestApiOptions): void;
+}
+
+/** What stays when the ports are opened anew. */
+interface OpenPorts extends Pick<Server, 'restAddress'> {
+  readonly backend: RunningServedBackend;
+  readonly observer: GatewayMetrics;
+  readonly survey: WorkerSurvey;
+  readonly port: number;
 }
 
 export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Server, 'stop'>> {
@@ -30,23 +43,31 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   #purge: ServerPurge | undefined;
   #scaling: ScalingClient | undefined;
   #rest: RestApi | undefined;
+  readonly #clientOptions: () => ClientOptions;
+  /** The options of the open ports; undefined while they are being replaced. */
+  #served: ClientOptions | undefined;
+  #reopening = Promise.resolve();
+  readonly #serving = Promise.withResolvers<void>();
 
   constructor(
     private readonly options: ServerOptions,
     private readonly backend: Pick<ServedBackend, 'managed' | 'hasBroker'>,
     private readonly steps: StepTimes,
     private readonly development?: DevelopmentHooks,
-  ) {}
+  ) {
+    this.#clientOptions = clientOptionsOf(options);
+  }
 
   async openProbes(): Promise<void> {
-    const { loggers, isEndpointEnabled } = this.options;
+    const { loggers, rules } = this.options;
     const { endpoints } = (this.#endpoints = managementEndpoints({
       ...this.backend.managed,
       gatewayState: () => this.#state,
       purge: () => this.#purge,
       scaling: () => this.#scaling,
       loggers,
-      isEnabled: isEndpointEnabled ?? (() => true),
+      rules,
+      isEnabled: (id) => (rules?.options ?? this.options).isEndpointEnabled?.(id) ?? true,
     }));
     this.#management = await this.steps.starting('management', () =>
       openManagementPort(this.options, endpoints),
@@ -55,56 +76,69 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   }
 
   async serve(backend: RunningServedBackend): Promise<Omit<Server, 'stop'>> {
-    const { rest, logger, gatewayLogger = logger, stopped } = this.options;
-    const { readModel, documents, state, scaling, certificates } = backend;
+    const { rules, loggers, stopped } = this.options;
+    const { bus, registry, readModel, documents, state, scaling, certificates } = backend;
     this.#scaling = scaling;
     if (this.#management === undefined) throw new Error('The management port opens before the others.');
     this.#state = 'STARTING';
-    const gateway = (this.#gateway = await this.steps.starting('gateway', () =>
-      this.#startGateways(backend),
-    ));
+    const observer = new GatewayMetrics(registry);
+    const served = (this.#served = this.#clientOptions());
+    const first = await this.#startGateways(backend, served, observer, this.options.port);
+    const gateway = forwardingTo(() => this.#gateway ?? first);
+    registerGatewayLoad(
+      registry,
+      forwardingTo(() => gateway.load),
+    );
+    registerTopology(registry, bus);
+    loggers?.onChange(() => gateway.logLevelsChanged());
     certificates.addClientPort('grpc', gateway);
-    registerCertificateMetrics(backend.registry, certificates);
+    registerCertificateMetrics(registry, certificates);
     const survey = backend.observeGateways(gateway);
-    const purge = (this.#purge = new ServerPurge({
-      gateway: gateway.services,
+    this.#purge = new ServerPurge({
+      gateway: forwardingTo(() => gateway.services),
       readModel,
       documents,
       scaling,
       settings: this.options.broker,
       ledPartitions: () => state.partitions(true),
-    }));
-    if (rest !== undefined) {
-      const api: RestApiOptions = {
-        ...restOptionsOf(backend, rest, gateway.services, survey, gatewayLogger),
-        server: { ...state, lastCompletedChangeId: () => purge.lastCompletedChangeId() },
-      };
-      this.#rest = await this.steps.starting('rest', () => startRestApi(api));
-      certificates.addClientPort('rest', this.#rest);
-      this.development?.onRestApi(api);
-    }
+    });
+    await this.#startRest(backend, served.rest, first, survey);
     // A server that was told to stop while it started is never ready.
     if (stopped?.aborted !== true) {
-      gateway.reportServing();
+      this.#reportServing();
       this.#state = 'RUNNING';
     }
+    const ports = { backend, observer, survey, port: first.address.port, restAddress: this.#rest?.address };
+    const follow = () => void (this.#reopening = this.#reopening.then(() => this.#followRules(ports)));
+    rules?.onChange(follow);
+    if (rules !== undefined) follow();
     return {
-      calls: gateway.calls,
-      gatewayAddress: gateway.address,
+      calls: first.calls,
+      gatewayAddress: first.address,
       managementAddress: this.#management.address,
       restAddress: this.#rest?.address,
       readModel: readModel && publicReadModel(readModel),
     };
   }
 
+  /** Resolves when the ports first serve clients instead of refusing them. */
+  untilServing(): Promise<void> {
+    return this.#serving.promise;
+  }
+
   async stopServing(): Promise<void> {
     this.#state = 'SHUTDOWN';
-    const rest = this.#rest;
-    const gateway = this.#gateway;
-    if (this.#needsJobResults) await gateway?.drainJobs();
+    await this.#reopening;
+    if (this.#needsJobResults) await this.#gateway?.drainJobs();
     // REST connections are drained only if a signal stops the server, because remote clients may then be active. An embedding
     // program that calls `stop` should not have to wait for its own idle connections.
-    if (this.options.stopped?.aborted === true) await rest?.drain(STOP_DRAIN_MS);
+    if (this.options.stopped?.aborted === true) await this.#rest?.drain(STOP_DRAIN_MS);
+    await this.#closePorts();
+  }
+
+  async #closePorts(): Promise<void> {
+    const rest = this.#rest;
+    const gateway = this.#gateway;
     const restClosed = rest && this.steps.closing('rest', () => rest.close(STOP_GRACE_MS));
     // The REST server and the gateway close together. Job polls of both protocols wait in the gateway, and end only when it
     // closes.
@@ -125,21 +159,82 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     return isDurable && this.development === undefined;
   }
 
-  async #startGateways(backend: RunningServedBackend): Promise<RunningGateways> {
-    const { host, port, gateway, logger, gatewayLogger = logger, loggers } = this.options;
-    const { bus, registry } = backend;
+  /**
+   * Opens the ports anew if the rules have changed their options. Every call, stream and session is thus checked under one set of
+   * rules, and no request has to look them up.
+   */
+  async #followRules({ backend, observer, survey, port, restAddress }: OpenPorts): Promise<void> {
+    while (this.#state === 'RUNNING') {
+      const wanted = this.#clientOptions();
+      if (isDeepStrictEqual(wanted, this.#served)) return;
+      this.#served = undefined;
+      try {
+        await this.#closePorts();
+        const gateway = await this.#startGateways(backend, wanted, observer, port);
+        const rest = wanted.rest && { ...wanted.rest, port: restAddress?.port ?? 0, mayUseOtherPort: false };
+        await this.#startRest(backend, rest, gateway, survey);
+        this.#served = wanted;
+        this.#reportServing();
+      } catch (error) {
+        this.options.logger.error(
+          { error },
+          'The ports could not be opened under the new rules; this is retried',
+        );
+        await sleep(SYSTEM_RUNTIME, REOPEN_PORTS_RETRY_MS);
+      }
+    }
+  }
+
+  #reportServing(): void {
+    if (this.options.rules?.refusalOfClients !== undefined) return;
+    this.#gateway?.reportServing();
+    this.#serving.resolve();
+  }
+
+  async #startGateways(
+    backend: RunningServedBackend,
+    { gateway, rest }: ClientOptions,
+    observer: GatewayMetrics,
+    port: number,
+  ): Promise<RunningGateways> {
+    const { host, logger, gatewayLogger = logger } = this.options;
     const { processes = 1, ...configured } = gateway ?? {};
     // A program that embeds the server may have configured masked variables only in the REST options. They apply to the gateways
     // too, unless the gateway settings name their own.
-    const settings = { hiddenNames: this.options.rest?.maskedVariables, ...configured.settings };
-    const observer = new GatewayMetrics(registry);
-    const gateways = await startGateways(
-      { ...gatewayOptionsOf(backend), host, port, logger: gatewayLogger, observer, ...configured, settings },
-      processes,
-    );
-    registerGatewayLoad(registry, gateways.load);
-    registerTopology(registry, bus);
-    loggers?.onChange(() => gateways.logLevelsChanged());
-    return gateways;
+    const settings = { hiddenNames: rest?.maskedVariables, ...configured.settings };
+    const options = {
+      ...gatewayOptionsOf(backend),
+      host,
+      port,
+      logger: gatewayLogger,
+      observer,
+      ...configured,
+      settings,
+    };
+    return (this.#gateway = await this.steps.starting('gateway', () => startGateways(options, processes)));
+  }
+
+  async #startRest(
+    backend: RunningServedBackend,
+    settings: ClientOptions['rest'],
+    { services }: RunningGateways,
+    survey: WorkerSurvey,
+  ): Promise<void> {
+    if (settings === undefined) return;
+    const { logger, gatewayLogger = logger } = this.options;
+    const { state, certificates } = backend;
+    const api: RestApiOptions = {
+      ...restOptionsOf(backend, settings, services, survey, gatewayLogger),
+      server: {
+        ...state,
+        get retention() {
+          return state.retention;
+        },
+        lastCompletedChangeId: async () => (await this.#purge?.lastCompletedChangeId()) ?? -1,
+      },
+    };
+    this.#rest = await this.steps.starting('rest', () => startRestApi(api));
+    certificates.addClientPort('rest', this.#rest);
+    this.development?.onRestApi(api);
   }
 }

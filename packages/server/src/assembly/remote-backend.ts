@@ -19,11 +19,13 @@ import { brokersOfCluster, CoordinatedRefusedRecords } from '../exporters/coordi
 import type { RunningGateways } from '../gateways/running-gateways.js';
 import { certificateProblems } from '../problems/broker-problems.js';
 import { historyOfCluster } from '../read-model/history-of-brokers.js';
+import { RulesFollower } from '../rules/rules-follower.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { registerNatsMetrics } from '../metrics/nats-metrics.js';
 import { ServedCertificates } from '../served-certificates.js';
 import type { ServerOptions } from '../server-options.js';
 import { SharedSecret } from '../session-secret/shared-secret.js';
+import { forwardingTo } from './forwarding.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
 export class RemoteBackend implements ServedBackend {
@@ -45,6 +47,7 @@ export class RemoteBackend implements ServedBackend {
   #gateway: RunningGateways | undefined;
   #documents: ServerDocuments | undefined;
   #sharedSecret: SharedSecret | undefined;
+  #rules: RulesFollower | undefined;
   #lastTopology: ClusterTopology | undefined;
   #hasConnected = false;
 
@@ -55,18 +58,19 @@ export class RemoteBackend implements ServedBackend {
 
   /** Starts the backend. The promise resolves whether or not any broker is reachable. */
   async start(): Promise<RunningServedBackend> {
-    const { readModel, documents, logger, stopped } = this.options;
+    const { readModel, documents: settings, rules, logger, stopped } = this.options;
     this.#membership = await this.#reported(
       'connecting to',
       joinAsGateway(this.cluster, SYSTEM_RUNTIME, logger, stopped),
     );
-    const { bus, requests, natsReport } = this.#membership;
+    const { bus, requests, natsReport, requiresCredentials } = this.#membership;
     registerNatsMetrics(this.#registry, natsReport);
     const certificates = new ServedCertificates();
     if (this.cluster.tls !== undefined)
       certificates.addClusterPort(natsReport, this.cluster.tls.certificateChainPath);
-    this.#documents = new ServerDocuments({
-      settings: documents,
+    const documents = new ServerDocuments({
+      settings,
+      rules,
       builtIn: { cluster: requests },
       clock: SYSTEM_RUNTIME,
       logger,
@@ -75,6 +79,19 @@ export class RemoteBackend implements ServedBackend {
         return topology && topology.isCopy === true;
       },
     });
+    this.#documents = documents;
+    this.#rules =
+      rules &&
+      new RulesFollower({
+        effective: rules,
+        bus,
+        cluster: requests,
+        broker: undefined,
+        requiresCredentials,
+        runtime: SYSTEM_RUNTIME,
+        logger,
+      });
+    await this.#rules?.start(stopped);
     const secret = (this.#sharedSecret = new SharedSecret({
       requests,
       own: undefined,
@@ -88,12 +105,15 @@ export class RemoteBackend implements ServedBackend {
         partitions: (isFresh, partitionId) => partitionsOfCluster(requests, isFresh, partitionId),
         disk: () => undefined,
         brokers: () => reportsOfBrokers(requests, SYSTEM_RUNTIME),
-        gatewayProblems: () => certificateProblems(certificates, 'this gateway', SYSTEM_RUNTIME.now()),
+        gatewayProblems: async () => [
+          ...(this.#rules?.reports.problems() ?? []),
+          ...(await certificateProblems(certificates, 'this gateway', SYSTEM_RUNTIME.now())),
+        ],
         backups: () => listBackups(backupsOfBrokers(requests)),
         connectors: connectorReportsOfBrokers(requests, SYSTEM_RUNTIME),
         releaseCopy: () => releaseCopyOfCluster(requests),
       },
-      documents: this.#documents.stores,
+      documents: forwardingTo(() => documents.stores),
       installationSecret: () => secret.current(),
       scaling: new ScalingClient({ bus, requests, own: undefined }),
       clock: SYSTEM_RUNTIME,
@@ -101,7 +121,11 @@ export class RemoteBackend implements ServedBackend {
       certificates,
       observeGateways: (gateways) => {
         this.#gateway = gateways;
-        return new WorkerSurvey({ gateway: gateways.services, cluster: requests, runtime: SYSTEM_RUNTIME });
+        return new WorkerSurvey({
+          gateway: forwardingTo(() => gateways.services),
+          cluster: requests,
+          runtime: SYSTEM_RUNTIME,
+        });
       },
     };
   }
@@ -123,6 +147,7 @@ export class RemoteBackend implements ServedBackend {
   }
 
   async close(): Promise<void> {
+    this.#rules?.close();
     this.#documents?.close();
     await this.#sharedSecret?.close();
     if (this.#membership !== undefined) await this.#reported('disconnecting from', this.#membership.close());

@@ -30,5 +30,8 @@ export interface ServedBackend extends Backend<RunningServedBackend> {
   /** Whether the backend has a broker. Without one, starting the backend counts as part of starting the gateway. */
   readonly hasBroker: boolean;
   /** The backend's part of the management endpoints. It is also queried before the backend has started. */
-  readonly managed: Omit<ManagedServer, 'gatewayState' | 'purge' | 'scaling' | 'loggers' | 'isEnabled'>;
+  readonly managed: Omit<
+    ManagedServer,
+    'gatewayState' | 'purge' | 'scaling' | 'loggers' | 'rules' | 'isEnabled'
+  >;
 }

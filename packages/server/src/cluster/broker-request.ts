@@ -51,6 +51,8 @@ export type BrokerRequest =
   | { readonly kind: 'missing-history'; readonly acceptsLoss: boolean }
   /** Accesses the built-in document storage, which the brokers of partition 1 hold. */
   | { readonly kind: 'documents'; readonly request: StorageRequest }
+  /** Requests what the broker's settings state, and its copy of the stored rules: see `rules/rules-follower.ts`. */
+  | { readonly kind: 'rules' }
   /** Requests the secret with which the broker seals sessions: see `session-secret/shared-secret.ts`. */
   | { readonly kind: 'session-secret' }
   /**

@@ -13,6 +13,7 @@ import { answerStorageRequest } from '../documents/storage-requests.js';
 import type { BrokerRefusedRecords } from '../exporters/broker-refused-records.js';
 import { missingHistoryHere, type OwnHistory } from '../read-model/history-of-brokers.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
+import type { RulesFollower } from '../rules/rules-follower.js';
 import type { BrokerScaling } from '../scaling/broker-scaling.js';
 
 export interface RequestedBroker {
@@ -26,6 +27,8 @@ export interface RequestedBroker {
   readonly refusedRecords: Pick<BrokerRefusedRecords, 'carryOut'>;
   readonly scaling: Pick<BrokerScaling, 'respond'>;
   sessionSecret(): string;
+  /** Undefined for a broker that follows only its own options. */
+  readonly rules?: Pick<RulesFollower, 'own'> | undefined;
   readonly isCopy: boolean;
   releaseCopy(): Promise<void>;
   /** Returns the state of the partitions that the broker leads. */
@@ -69,6 +72,8 @@ async function answerTo(
         return { kind: 'answer', answer: await answerStorageRequest(broker.documents, request.request) };
       case 'session-secret':
         return { kind: 'answer', answer: broker.sessionSecret() };
+      case 'rules':
+        return { kind: 'answer', answer: broker.rules?.own ?? {} };
       case 'release-copy':
         await broker.releaseCopy();
         return { kind: 'answer', answer: null };

@@ -30,6 +30,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
   const algorithm = configuration.value(SETTINGS['zeebe.broker.backpressure.algorithm']);
   const isLimited = configuration.value(SETTINGS['zeebe.broker.backpressure.enabled']);
   const { listeners } = configuredGlobalListeners(configuration);
+  const zone = configuration.value(SETTINGS['grevy.engine.timeZone']);
   const jobPolicies = configuredJobPolicies(configuration);
   const defaultJobBackoff = configuredDefaultBackoff(configuration);
   return {
@@ -41,6 +42,7 @@ export function brokerOptions(configuration: Configuration): ConfiguredBroker {
       engine: {
         ...partitions.engine,
         allowsStraightThroughLoops: !refusesLoops,
+        ...(zone !== undefined && { zone }),
         ...(listeners.length > 0 && { globalListeners: listeners }),
         ...(jobPolicies.length > 0 && { jobPolicies }),
         ...(defaultJobBackoff && { defaultJobBackoff }),

@@ -50,6 +50,7 @@ export function gatewayOptions(configuration: Configuration): ConfiguredGateway 
       ...DEFAULT_SETTINGS,
       ...gateway,
       expressionTimeoutMs: configuration.value(SETTINGS['camunda.expression.timeout']),
+      zone: configuration.value(SETTINGS['grevy.engine.timeZone']),
       gatewayVersion: REPORTED_VERSIONS[configuration.value(SETTINGS['grevy.compatibility'])],
       drainsOverGrpc: configuration.value(SETTINGS['grevy.compatibility']) !== '8.3',
       clusterId:

@@ -13,10 +13,10 @@ import {
 import { systemZone } from '@grevy/runtime';
 import { REPORTED_VERSIONS } from '../compatible-version.js';
 import type { LogSettings } from '../logging/log-settings.js';
+import type { EffectiveRules } from '../rules/effective-rules.js';
 import type { ServerOptions } from '../server-options.js';
 import { advertisedAddress } from './advertised-address.js';
 import { backupOptions } from './backup-options.js';
-import { brokerOptions } from './broker-options.js';
 import {
   clusterOptions,
   standaloneGatewayOptions,
@@ -26,23 +26,24 @@ import type { ServerSources } from './configuration-file.js';
 import { chooseDataDirectory } from './data-directory.js';
 import { documentOptions, sharedDirectoryNotices } from './document-options.js';
 import { exporterNotices, exporterSpecs, isRecordFormatImplied } from './exporter-specs.js';
-import { authenticationNotices, gatewayOptions } from './gateway-options.js';
+import { authenticationNotices } from './gateway-options.js';
 import { signInNotices } from './sign-in-options.js';
 import { unknownGroupNotices } from './unknown-groups.js';
 import { configuredGlobalListeners } from './global-listeners.js';
 import { hostFlag } from './listen-hosts.js';
-import { isEndpointEnabled, managementBasePath, managementToken } from './management-options.js';
+import { managementBasePath, managementToken } from './management-options.js';
 import { logSettings } from './log-options.js';
 import { notificationOptions } from './notification-options.js';
-import { postgresqlOptions } from './postgresql-options.js';
-import { restOptions } from './rest-options.js';
-import { readModelOptions, retentionWarnings } from './read-model-options.js';
+import { retentionWarnings } from './read-model-options.js';
+import { effectiveRules, ruledOptions } from './rules-options.js';
 import { withTracing } from './tracing-options.js';
 
 export interface LoadedConfiguration {
   readonly server: Omit<ServerOptions, 'logger'>;
   /** The settings of a standalone gateway, or undefined for a server with a broker. */
   readonly standaloneGateway: StandaloneGatewaySettings | undefined;
+  /** The option that makes the server follow the rules of its installation. Data in memory has none to remember. */
+  readonly rules: EffectiveRules | undefined;
   readonly log: LogSettings;
   /** The value of `grevy.compatibility`, and where it comes from. */
   readonly compatibility: { readonly version: string; readonly origin: string };
@@ -68,6 +69,7 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   return {
     server,
     standaloneGateway,
+    rules: data.path === undefined && isAlone ? undefined : effectiveRules(configuration, server, sources),
     log: logSettings(configuration),
     compatibility: compatibilityOf(configuration),
     notices: [
@@ -152,16 +154,9 @@ function serverOptions(
     recordsFileFormat: configuration.value(SETTINGS['grevy.exporting.recordFormat']),
     isRecordsFileFormatImplied: isRecordFormatImplied(configuration),
     exporters: exporterSpecs(configuration),
-    broker: brokerOptions(configuration),
-    gateway: gatewayOptions(configuration),
-    rest: restOptions(configuration, isContainer),
-    readModel: readModelOptions(configuration),
-    retentionWarnings: retentionWarnings(configuration),
-    postgresql: postgresqlOptions(configuration),
-    documents: documentOptions(configuration),
+    ...ruledOptions(configuration, isContainer),
     backups: backupOptions(configuration),
     notifications: notificationOptions(configuration),
-    isEndpointEnabled: isEndpointEnabled(configuration),
     // The server need not check the environment again, because it was validated together with the file and the flags that may
     // override it.
     environment: {},

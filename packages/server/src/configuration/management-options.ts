@@ -14,7 +14,7 @@ import { MIN_MANAGEMENT_TOKEN_LENGTH } from '../limits.js';
  * The endpoints that are enabled unless their own setting disables them. A purge additionally needs a separate setting, which is
  * named in its rejection message.
  */
-const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster']);
+const ALWAYS: ReadonlySet<string> = new Set(['health', 'prometheus', 'loggers', 'cluster', 'rules']);
 
 /** Some operations have an ID of their own only because their default differs. They use the settings of these endpoints. */
 const SETTINGS_ID: Readonly<Record<string, string>> = {

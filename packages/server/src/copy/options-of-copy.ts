@@ -46,6 +46,8 @@ const IN_COPY: Readonly<Record<keyof ServerOptions | keyof EmbeddedOptions, InCo
    */
   cluster: 'kept',
   broker: 'kept',
+  /** No rule switches on a part that is off in a copy. */
+  rules: 'kept',
   readModel: 'kept',
   dataDirectory: 'kept',
   erasureDeadlineMs: 'kept',

@@ -18,6 +18,7 @@ import {
   CONTROLLED_DOCUMENT_SWEEP_PERIOD_MS,
   DOCUMENT_SWEEP_PERIOD_MS,
 } from '../limits.js';
+import type { EffectiveRules } from '../rules/effective-rules.js';
 import { CaseDocumentSweep, type CaseHistory } from './case-document-sweep.js';
 import { ClusterStorage } from './cluster-storage.js';
 import { BUILT_IN_STORES, type DocumentSettings, type DocumentStoreSettings } from './document-settings.js';
@@ -47,38 +48,57 @@ export interface ServerDocumentsOptions {
   /** Access to the history of the process instances that documents belong to. Only a broker with a read model has it. */
   readonly history?: CaseHistory | undefined;
   readonly isCopy: IsCopy;
+  /** The rules of the installation, whose stores then replace those of `settings`. */
+  readonly rules?: EffectiveRules | undefined;
+}
+
+interface OpenedStores {
+  readonly stores: DocumentStores;
+  readonly caseSweep: CaseDocumentSweep | undefined;
 }
 
 export class ServerDocuments {
-  readonly stores: DocumentStores;
   readonly builtIn: ObjectStorage;
   readonly #stopped = new AbortController();
   readonly #startedAtMs = SYSTEM_RUNTIME.now();
   #timer: ReturnType<Runtime['after']>;
   #nextFullSweepMs = 0;
-  readonly #caseSweep: CaseDocumentSweep | undefined;
+  #opened: OpenedStores;
   #failedCaseSweeps = 0;
 
   constructor(private readonly options: ServerDocumentsOptions) {
-    const { settings = DEFAULT_SETTINGS, builtIn, clock, history } = options;
+    const { settings = DEFAULT_SETTINGS, builtIn, rules } = options;
     const isAlone = 'own' in builtIn;
     this.builtIn = isAlone
       ? builtIn.own
       : new ClusterStorage(builtIn.cluster, SYSTEM_RUNTIME, this.#stopped.signal);
-    const stores = Object.entries(settings.stores).map(([id, store]) => {
-      const defaultLifetimeMs = store.kind === 's3' ? store.defaultLifetimeMs : undefined;
-      return new DocumentStore(id, this.#storageOf(store), clock, defaultLifetimeMs);
-    });
-    this.stores = { ...settings, stores };
-    this.#caseSweep =
-      history && new CaseDocumentSweep(this.stores, history, clock, settings.deletesWithHistory === true);
+    this.#opened = this.#open(rules === undefined ? settings : { ...settings, deletesWithHistory: false });
+    rules?.onChange(() => (this.#opened = this.#open(rules.options.documents ?? settings)));
     // In a cluster the first sweep is delayed, because the cluster may still be starting.
     this.#timer = this.#sweepAfter(isAlone ? 0 : DOCUMENT_SWEEP_PERIOD_MS);
+  }
+
+  get stores(): DocumentStores {
+    return this.#opened.stores;
   }
 
   close(): void {
     this.#stopped.abort();
     this.#timer.cancel();
+  }
+
+  #open(settings: DocumentSettings): OpenedStores {
+    const { clock, history } = this.options;
+    const opened = Object.entries(settings.stores).map(([id, store]) => {
+      const defaultLifetimeMs = store.kind === 's3' ? store.defaultLifetimeMs : undefined;
+      return new DocumentStore(id, this.#storageOf(store), clock, defaultLifetimeMs);
+    });
+    const stores = { ...settings, stores: opened };
+    return {
+      stores,
+      caseSweep:
+        history && new CaseDocumentSweep(stores, history, clock, settings.deletesWithHistory === true),
+    };
   }
 
   #storageOf(store: DocumentStoreSettings): ObjectStorage {
@@ -110,7 +130,7 @@ export class ServerDocuments {
       }
     }
     try {
-      await this.#caseSweep?.run(isFullSweep, signal);
+      await this.#opened.caseSweep?.run(isFullSweep, signal);
       this.#failedCaseSweeps = 0;
     } catch (error) {
       if (++this.#failedCaseSweeps % CASE_SWEEP_FAILURES_PER_WARNING === 0)

@@ -20,10 +20,8 @@ export interface ErasedBroker extends Pick<LeftoverOptions, 'dataDirectory' | 's
   readonly reservedBytes: number;
 }
 
-export async function startErasure(
-  erased: ErasedBroker,
-  { erasureDeadlineMs: deadlineMs = ERASURE_DEADLINE_MS, logger }: ServerOptions,
-): Promise<ErasureSchedule> {
+export async function startErasure(erased: ErasedBroker, options: ServerOptions): Promise<ErasureSchedule> {
+  const deadlineMs = () => (options.rules?.options ?? options).erasureDeadlineMs ?? ERASURE_DEADLINE_MS;
   const { broker, cluster, dataDirectory } = erased;
   const runtime = SYSTEM_RUNTIME;
   const clock = broker.adjustableClock;
@@ -34,12 +32,14 @@ export async function startErasure(
   const schedule = new ErasureSchedule({
     groups,
     nodeId: cluster?.nodeId,
-    deadlineMs,
+    get deadlineMs() {
+      return deadlineMs();
+    },
     times,
     now,
     isClockAdjustable,
     runtime,
-    logger,
+    logger: options.logger,
   });
   registerScrapedMetrics<readonly ErasedStore[]>(
     broker.metrics.registry,
@@ -48,7 +48,7 @@ export async function startErasure(
       {
         name: 'grevy_erasure_deadline_seconds',
         help: 'Time within which deleted values have to leave the files',
-        read: () => deadlineMs / 1000,
+        read: () => deadlineMs() / 1000,
       },
       {
         name: 'grevy_erasure_lag_seconds',

@@ -54,11 +54,13 @@ interface Pass {
 export class ErasureSchedule {
   readonly #closed = new AbortController();
   readonly #repeatAtMs = new Map<string, number>();
-  readonly #periodMs: number;
 
   constructor(private readonly options: ErasureScheduleOptions) {
-    this.#periodMs = options.deadlineMs / ERASURE.passesPerDeadline;
     for (const group of options.groups) void this.#run(group);
+  }
+
+  get #periodMs(): number {
+    return this.options.deadlineMs / ERASURE.passesPerDeadline;
   }
 
   /** Returns the time since the store's last complete pass began. Values deleted within that time may still be on disk. */

@@ -19,7 +19,7 @@ export class IncidentLog {
   constructor(
     private readonly logger: BrokerLogger,
     private readonly now: () => number,
-    private readonly maskedVariables: readonly string[] = [],
+    private readonly maskedVariables: () => readonly string[] = () => [],
   ) {}
 
   /**
@@ -34,7 +34,7 @@ export class IncidentLog {
     for (const incident of recent) {
       if (!this.#window.admits(nowMs)) continue;
       this.#reportOmitted();
-      if (this.maskedVariables.length === 0) this.#write(incident);
+      if (this.maskedVariables().length === 0) this.#write(incident);
       else void this.#writeMasked(incident, readModel);
     }
     this.#window.omit(count - named.length);
@@ -51,7 +51,7 @@ export class IncidentLog {
    * whole message is hidden.
    */
   async #writeMasked(incident: NewIncident, readModel: ReadModel): Promise<void> {
-    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
+    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables() };
     const masked = await readModel.find('incidents', incident.incidentKey, access).catch(() => undefined);
     this.#write({
       ...incident,

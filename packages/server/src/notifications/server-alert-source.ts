@@ -13,7 +13,7 @@ import { TaskAudience } from '../problems/task-audience.js';
 export class ServerAlertSource implements AlertSource {
   constructor(
     private readonly sources: ProblemSources,
-    private readonly maskedVariables: readonly string[],
+    private readonly maskedVariables: () => readonly string[],
   ) {}
 
   async conditions(kinds: readonly ProblemKind[]): Promise<readonly ConditionReading[]> {
@@ -25,7 +25,7 @@ export class ServerAlertSource implements AlertSource {
   }
 
   async errorMessage({ incident, jobKey, userTaskKey }: Condition): Promise<ErrorMessage | undefined> {
-    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables };
+    const access = { ...FULL_ACCESS, maskedVariables: this.maskedVariables() };
     if (userTaskKey !== undefined) {
       const task = await this.sources.readModel.find('user-tasks', userTaskKey, access);
       const text = task && (await TaskAudience.of(this.sources.gateway)).explain(task, access);

@@ -42,7 +42,7 @@ export class ServerNotifications {
     this.#stopServing.push(serveSource(this.#taskSourceName, tasks));
     if (settings.alerts === undefined) return;
     const alerts = started.then(
-      ({ problems }): AlertSource => new ServerAlertSource(problems, settings.maskedVariables),
+      ({ problems }): AlertSource => new ServerAlertSource(problems, () => settings.maskedVariables),
     );
     this.#stopServing.push(serveSource(this.#alertSourceName, alerts));
   }

@@ -16,9 +16,15 @@ export class ServerExport {
   /** The running broker and its read model, or undefined until the broker has started. */
   #running: { readonly broker: Broker; readonly readModel: ReadModel } | undefined;
 
-  constructor(settings: ExportSettings, logger: BrokerLogger) {
+  /** @param isHeld whether nothing is exported before `configure`, because the masks may still change */
+  constructor(
+    settings: ExportSettings,
+    logger: BrokerLogger,
+    private isHeld = false,
+  ) {
     this.#export = new PostgresqlExport(settings, {
-      partitions: () => (this.#running === undefined ? [] : hostedPartitions(this.#running.broker)),
+      partitions: () =>
+        this.#running === undefined || this.isHeld ? [] : hostedPartitions(this.#running.broker),
       installation: async () => this.#running?.readModel.ask('feed-installation', {}, FULL_ACCESS),
       log: ({ level, partitionId, message }) =>
         logger[level]({ exporter: EXPORTER_ID, partitionId }, message),
@@ -42,6 +48,11 @@ export class ServerExport {
   start(broker: Broker, readModel: ReadModel): void {
     this.#running = { broker, readModel };
     this.#registerMetrics(broker);
+  }
+
+  async configure(settings: ExportSettings): Promise<void> {
+    await this.#export.configure(settings);
+    this.isHeld = false;
   }
 
   problems(): readonly PostgresqlProblem[] {

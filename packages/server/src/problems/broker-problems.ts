@@ -11,6 +11,7 @@ import { holdReason, type Runtime, type Timer } from '@grevy/protocol';
 import { exporterName, HISTORY_EXPORTER } from '@grevy/api/problem-words';
 import type { ServerProblem } from '@grevy/rest';
 import type { BackupScheduler } from '../backup/backup-scheduler.js';
+import type { RuleReports } from '../rules/rule-reports.js';
 import type { ServedCertificates } from '../served-certificates.js';
 import type { CopyProblem } from './copy-problem.js';
 import type { DiskProblems } from './disk/disk-problems.js';
@@ -39,6 +40,7 @@ interface BrokerProblemsOptions {
    * as a restored copy.
    */
   readonly copy: CopyProblem | undefined;
+  readonly rules?: Pick<RuleReports, 'problems'> | undefined;
   readonly runtime: Runtime;
 }
 
@@ -52,7 +54,7 @@ export class BrokerProblems {
   }
 
   async list(): Promise<readonly ServerProblem[]> {
-    const { nodeId, certificates, history, disk, retention, copy, runtime } = this.options;
+    const { nodeId, certificates, history, disk, retention, copy, rules, runtime } = this.options;
     return [
       ...this.#processingProblems(),
       ...(history?.list() ?? []),
@@ -60,6 +62,7 @@ export class BrokerProblems {
       ...(disk?.list() ?? []),
       ...this.#backupProblems(),
       ...(copy?.list() ?? []),
+      ...(rules?.problems() ?? []),
       ...((await retention?.list()) ?? []),
       ...(await certificateProblems(certificates, `broker ${nodeId}`, runtime.now())),
     ];

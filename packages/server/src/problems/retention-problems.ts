@@ -9,8 +9,8 @@ import { RETENTION_CHECK_WAIT_MS } from '../limits.js';
 
 interface RetentionProblemsOptions {
   /** The warnings that were found and logged when the configuration was read. */
-  readonly warnings: readonly string[];
-  readonly retention: Retention;
+  warnings(): readonly string[];
+  retention(): Retention;
   readonly readModel: ReadModel | undefined;
   readonly runtime: Runtime;
   readonly logger: Pick<BrokerLogger, 'warn'>;
@@ -36,7 +36,7 @@ export class RetentionProblems {
   async list(): Promise<readonly ServerProblem[]> {
     if (this.#mismatches?.length !== 0)
       await withTimeout(this.check(), this.options.runtime, RETENTION_CHECK_WAIT_MS);
-    return [...this.options.warnings, ...(this.#mismatches ?? [])].map((message) => ({
+    return [...this.options.warnings(), ...(this.#mismatches ?? [])].map((message) => ({
       reason: 'RETENTION_UNCLEAR',
       subject: message.split(' ', 1).join(),
       message,
@@ -54,7 +54,8 @@ export class RetentionProblems {
   }
 
   async #compare(): Promise<void> {
-    const { retention, readModel, logger } = this.options;
+    const { readModel, logger } = this.options;
+    const retention = this.options.retention();
     const hasEntries = readModel !== undefined && Object.keys(retention.ofProcess).length > 0;
     const found = hasEntries ? mismatchesOf(retention, await processIdsOf(readModel)) : [];
     for (const message of found) if (this.#mismatches?.includes(message) !== true) logger.warn({}, message);

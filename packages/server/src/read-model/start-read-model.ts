@@ -7,7 +7,13 @@ import {
   type PartitionDirectories,
 } from '@grevy/broker';
 import { createDirectory, syncDirectory } from '@grevy/log';
-import { QueryThreadPool, type RequireSpace, startReadModel, type StartedReadModel } from '@grevy/read-model';
+import {
+  QueryThreadPool,
+  type RequireSpace,
+  type RetentionSource,
+  startReadModel,
+  type StartedReadModel,
+} from '@grevy/read-model';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { join } from 'node:path';
 import type { ConfiguredBroker } from '../configuration/broker-options.js';
@@ -29,7 +35,8 @@ export interface ReadModelContext {
   /** Checks the free disk space. It is undefined if everything is kept in memory. */
   readonly requireSpace: RequireSpace | undefined;
   /** The masked variables, whose values the server's log hides in the messages of incidents. */
-  readonly maskedVariables?: readonly string[] | undefined;
+  readonly maskedVariables?: (() => readonly string[]) | undefined;
+  readonly retentionSource?: RetentionSource | undefined;
   readonly queryThreads: QueryThreadPool;
   readonly logger: BrokerLogger;
 }
@@ -88,6 +95,7 @@ export async function startReadModelFile(
     postgresql,
     queryThreads,
     requireSpace,
+    retentionSource,
     logger,
   }: ReadModelContext,
   partitionId?: number,
@@ -96,6 +104,7 @@ export async function startReadModelFile(
   if (directory !== undefined) await createDirectory(directory);
   const started = await startReadModel({
     ...settings,
+    retentionSource,
     directory,
     partitionIds: partitionId === undefined ? [...partitions.keys()] : [partitionId],
     exportedPosition: (exporterId, id) => exportedPosition(dataDirectory, id, exporterId),

@@ -1,6 +1,7 @@
 /** `grevy config`: the configuration that `grevy start` would run with, and where each value comes from. */
 import { ConfigurationError, configurationSchema, type EffectiveSetting } from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
+import type { ManagementOptions } from '../../management/management-client.js';
 import { UsageFailure } from '../../terminal/failure.js';
 import {
   checkExporters,
@@ -9,7 +10,8 @@ import {
   type LoadedConfiguration,
 } from '@grevy/server/configuration';
 
-interface ConfigOptions {
+interface ConfigOptions extends ManagementOptions {
+  readonly running?: boolean;
   readonly config?: readonly string[];
   readonly schema?: boolean;
   readonly json?: boolean;
@@ -24,6 +26,7 @@ export async function config(options: ConfigOptions): Promise<void> {
     print(JSON.stringify(configurationSchema(), undefined, 2));
     return;
   }
+  if (options.running === true) return showRules(options);
   const { effective, server, standaloneGateway } = loadSettings(options);
   if (standaloneGateway === undefined) {
     const warnings = await checkExporters(server).catch((cause: unknown) => {
@@ -32,6 +35,18 @@ export async function config(options: ConfigOptions): Promise<void> {
     warnings.forEach(warn);
   }
   print(options.json === true ? JSON.stringify(effective, undefined, 2) : effective.map(line).join('\n'));
+}
+
+async function showRules(options: ConfigOptions): Promise<void> {
+  const { managementRequest } = await import('../../management/management-client.js');
+  type Listing = { readonly rules: readonly Omit<EffectiveSetting, 'hasEffect'>[] };
+  const { rules } = await managementRequest<Listing>(options, 'GET', '/actuator/rules');
+  const lines = rules.map((rule) => line({ ...rule, hasEffect: true }));
+  print(
+    options.json === true
+      ? JSON.stringify(rules, undefined, 2)
+      : [...lines, '# All other rules have their defaults.'].join('\n'),
+  );
 }
 
 /**

@@ -124,6 +124,8 @@ export function addServerCommands(program: Command): void {
       'Show every setting with its value and where it comes from: a file, a variable or the default. Secrets are masked. Fail if the server would reject the settings or an exporter; the targets of exporters are not tried.',
     )
     .option(...CONFIG)
+    .option('--running', 'show the rules that a running installation follows instead')
+    .option('--management-address <address>', 'management port for --running', '127.0.0.1:9600')
     .option('--schema', 'print a JSON schema of the file instead')
     .option('--json', 'print JSON')
     .action(lazyAction(async () => (await import('./config.js')).config));

@@ -36,15 +36,20 @@ export async function start(options: StartOptions): Promise<void> {
     options.connectors === true
       ? await (
           await import('../../connectors/beside-server.js')
-        ).prepareConnectors(options, settings, logs.logger('grevy.connectors'))
+        ).prepareConnectors(
+          options,
+          { ...settings, rules: configuration.rules },
+          logs.logger('grevy.connectors'),
+        )
       : undefined;
   const signal = stopSignal(() => log.warn('Stopping immediately: unacknowledged commands are lost'));
   const stop = new AbortController();
   void signal.then(() => stop.abort());
-  const { standaloneGateway } = configuration;
+  const { standaloneGateway, rules } = configuration;
   if (standaloneGateway !== undefined) log.info(whatIsDialled(standaloneGateway));
   const all = {
     ...settings,
+    rules,
     logger: logs.logger('grevy.broker'),
     gatewayLogger: logs.logger('grevy.gateway'),
     managementLogger: logs.management,
@@ -85,8 +90,9 @@ function tellReady(
   server: Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'> & {
     connected?: Promise<void>;
   },
-  { server: settings, standaloneGateway }: LoadedConfiguration,
+  { server: own, standaloneGateway, rules }: LoadedConfiguration,
 ): void {
+  const settings = { ...own, ...rules?.options };
   if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
   log.info(`Gateway (gRPC): ${formatEndpoint(server.gatewayAddress)}`);
   const { restAddress } = server;
@@ -106,7 +112,7 @@ function tellReady(
     );
   }
   log.info(`Management (HTTP): ${formatEndpoint(server.managementAddress)}`);
-  const warning = openToOthers(settings);
+  const warning = rules?.obstacle ?? openToOthers(settings);
   if (warning !== undefined) log.warn(warning);
   log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'The gateway is waiting for the brokers');
   void server.connected?.then(() => log.info('Gateway is ready!'));

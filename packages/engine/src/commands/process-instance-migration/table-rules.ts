@@ -100,6 +100,7 @@ export const MIGRATION_RULES = {
   scaling: 'no instance',
   people: 'no instance',
   'people-summary': 'no instance',
+  rules: 'no instance',
   'sign-outs': 'no instance',
   'tagged-versions': 'no instance',
   'waiting-business-id-claims': 'no instance',

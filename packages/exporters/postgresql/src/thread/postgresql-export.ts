@@ -1,4 +1,5 @@
 /** The server's handle on the PostgreSQL export. The work runs on a separate thread, so this code never waits for PostgreSQL. */
+import { isDeepStrictEqual } from 'node:util';
 import { Worker } from 'node:worker_threads';
 import type { Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
@@ -35,7 +36,7 @@ export class PostgresqlExport {
   #isClosed = false;
 
   constructor(
-    private readonly settings: ExportSettings,
+    private settings: ExportSettings,
     private readonly host: ExportHost,
   ) {
     this.#startThread();
@@ -63,6 +64,16 @@ export class PostgresqlExport {
     this.#files.delete(file);
     await this.#untilClosed(file, { kind: 'detach', file });
     if (partitionId !== undefined) this.#reports.delete(partitionId);
+  }
+
+  /** Replaces the thread by one with other settings. It goes on where the old one was, as after a crash. */
+  async configure(settings: ExportSettings): Promise<void> {
+    if (isDeepStrictEqual(settings, this.settings)) return;
+    this.settings = settings;
+    await this.#worker?.terminate();
+    if (this.#isClosed || this.#worker !== undefined) return;
+    this.#restart?.cancel();
+    this.#startThread();
   }
 
   /** Stops the export. The caller should close the partitions first, so that their last changes are exported. */

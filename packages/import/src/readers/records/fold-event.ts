@@ -90,6 +90,7 @@ type Unfolded =
   | 'SIGNAL'
   | 'PEOPLE_QUERY'
   | 'PERSON'
+  | 'RULES'
   | 'SIGN_OUT'
   | 'USER_TASK_ACTOR'
   | 'PROCESS_INSTANCE_REPAIR'

@@ -27,6 +27,7 @@ import { ForeignTerminations } from './foreign-terminations.js';
 import { subjectOfInitialEntry } from './initial-data.js';
 import { NotFoundLimit } from './not-found-limit.js';
 import { subjectOfReport } from './reported-subjects.js';
+import { subjectOfRules } from './rules.js';
 import { AuditResult, type AuditRow } from './row.js';
 import { type Subject, subjectOfCommand, subjectOfOutcome, subjectOfPart } from './subjects.js';
 import { withoutBusinessId } from './value-erasure.js';
@@ -108,6 +109,9 @@ export class AuditLog {
       const subject = subjectOfInitialEntry(this.tables, record.value);
       if (subject !== undefined) this.#add(record, subject);
     }
+    // The rules with which a log begins change nothing.
+    if (record.valueType === 'RULES' && sourceRecordPosition > 1 && record.value.changed.length > 0)
+      this.#add(record, subjectOfRules(this.tables, record.value));
     if (record.valueType === 'PROCESS_INSTANCE_REPAIR') this.#foreignTerminations.remember(record);
     if (record.valueType === 'PROCESS_INSTANCE_MODIFICATION')
       for (const subject of this.#foreignTerminations.subjectsOf(record)) this.#add(record, subject);

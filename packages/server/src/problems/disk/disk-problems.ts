@@ -14,7 +14,7 @@ interface DiskProblemsOptions {
   readonly dataDirectory: string;
   readonly disk: ServerState['disk'];
   readonly usage: Pick<DiskUsage, 'history' | 'otherData' | 'backupStore'>;
-  readonly retention: Retention;
+  retention(): Retention;
   readonly backups: BackupTiming | undefined;
   /** The engine's clock, which retention follows too. */
   readonly clock: Pick<Runtime, 'now'>;
@@ -127,7 +127,8 @@ export class DiskProblems {
   }
 
   #retained(samples: readonly DiskSample[], withBackups: boolean): readonly RetainedData[] {
-    const { retention, backups } = this.options;
+    const { backups } = this.options;
+    const retention = this.options.retention();
     const historyMs = Math.max(
       ...[retention.afterEndMs, ...Object.values(retention.ofProcess)].map((ms) => ms ?? Infinity),
     );
