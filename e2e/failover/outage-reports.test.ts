@@ -109,7 +109,7 @@ describe.skipIf(!HAS_TOOLS)('the reports of health', () => {
     const gateway = await startGateway({ GREVY_CLUSTER_SECRET: undefined });
     const cause = expect.stringMatching(/(no|any) broker.*GREVY_CLUSTER_SECRET/i);
 
-    expect(await grevy(gateway, 'status')).toEqual({ exitCode: 0, text: cause });
+    expect(await grevy(gateway, 'status')).toEqual({ exitCode: 1, text: cause });
     expect(await grevy(gateway, 'cluster', 'status')).toEqual({ exitCode: 1, text: cause });
     expect(await grevy(gateway, 'problems')).toEqual({ exitCode: 1, text: cause });
     for (const failed of [await deploy(gateway), await grevy(gateway, 'create', 'order')]) {

@@ -41,19 +41,21 @@ export function decideRules(
   isComplete: boolean,
 ): Rules {
   const before = stored ?? {};
-  const rules: Record<string, RuleValue> = { ...before };
+  const rules: Record<string, RuleValue> = {};
   const general: Vote = { statements: explicitFirst(statements), isComplete, isFirst: stored === undefined };
   // A protection comes before its parts, and the general retention before that of a process.
   const names = new Set([
     ...[AUTHENTICATION, MASKS, ROLES_CLAIM, ...RULE_ENTRIES.map(({ name }) => name)],
+    ...Object.keys(before),
     ...statements.flatMap(({ values }) => Object.keys(values)),
   ]);
   for (const entry of [...names].flatMap((name) => ruleEntryOf(name) ?? [])) {
     const value = decideRule(entry, voteOfFounders(entry, general, before, rules) ?? general, before, rules);
-    if (value === undefined) delete rules[entry.name];
-    else rules[entry.name] = value;
+    if (value !== undefined) rules[entry.name] = value;
   }
-  return rules;
+  // A rule that only a newer version knows stays as it is.
+  const unknown = Object.entries(before).filter(([name]) => ruleEntryOf(name) === undefined);
+  return { ...rules, ...Object.fromEntries(unknown) };
 }
 
 /**

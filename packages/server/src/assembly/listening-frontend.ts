@@ -47,7 +47,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   /** The options of the open ports; undefined while they are being replaced. */
   #served: ClientOptions | undefined;
   #reopening = Promise.resolve();
-  readonly #serving = Promise.withResolvers<void>();
+  readonly #serving = Promise.withResolvers<undefined>();
 
   constructor(
     private readonly options: ServerOptions,
@@ -188,7 +188,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   #reportServing(): void {
     if (this.options.rules?.refusalOfClients !== undefined) return;
     this.#gateway?.reportServing();
-    this.#serving.resolve();
+    this.#serving.resolve(undefined);
   }
 
   async #startGateways(
