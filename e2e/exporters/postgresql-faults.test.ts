@@ -62,6 +62,8 @@ describe.skipIf(!hasPostgres)(
       await start([]);
       await fillWithUntidyData(`http://${server.restAddress}`, { miwg: false });
       await server.stop();
+      // From here on, the export has the mask only from the stored rules.
+      delete env['GREVY_REST_MASKEDVARIABLES'];
       await start();
       await shop.work(30);
       const counts = await database.expectAgreement(server);

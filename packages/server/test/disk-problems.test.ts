@@ -69,7 +69,7 @@ function restartingBroker(backups?: object) {
         otherData: async () => ({ state: GIB, log: 0 }),
         backupStore: async () => store,
       },
-      retention: { afterEndMs: retentionDays * DAY_MS, ofProcess: {} },
+      retention: () => ({ afterEndMs: retentionDays * DAY_MS, ofProcess: {} }),
       backups,
       clock: { now: () => day * DAY_MS },
     });
