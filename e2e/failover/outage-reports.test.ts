@@ -116,7 +116,7 @@ describe.skipIf(!HAS_TOOLS)('the reports of health', () => {
       expect(failed).toEqual({ exitCode: 1, text: cause });
       expect(failed.text).not.toMatch(/Allow more time|grevy start/);
     }
-    await expectMonitor(gateway, /Unavailable.*No broker/s, /GREVY_CLUSTER_SECRET/);
+    await expectMonitor(gateway, /Unavailable.*reaches no broker/s, /GREVY_CLUSTER_SECRET/);
     expect(await firingAlerts(gateway, cluster.broker(0))).toContain('GrevyServerNotReady');
     await expect
       .poll(gateway.output, EVENTUALLY)
