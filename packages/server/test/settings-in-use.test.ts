@@ -5,9 +5,12 @@ import { expect, it } from 'vitest';
 
 const DIRECTORY = new URL('../src/configuration/', import.meta.url);
 /** They combine several settings into one value. */
-const COMBINING = ['compatibility.ts', 'authentication-mode.ts', 'job-policies.ts', 'installation/statement.ts'].map(
-  (file) => new URL(`../../configuration/src/${file}`, import.meta.url),
-);
+const COMBINING = [
+  'compatibility.ts',
+  'authentication-mode.ts',
+  'job-policies.ts',
+  'installation/statement.ts',
+].map((file) => new URL(`../../configuration/src/${file}`, import.meta.url));
 /** It reads the mirror of `nats-server`, from which no server downloads. */
 const OF_COMMAND_LINE = new URL('../../cli/src/nats/fetch-nats.ts', import.meta.url);
 

@@ -1,21 +1,19 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { randomUUID } from 'node:crypto';
-import { type Broker, ConfigurationFile, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
-import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
+import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
+import type { JoinedCluster } from '@grevy/cluster';
 import { DEFAULT_RETENTION, type LogEnds, type Retention } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
-import { join } from 'node:path';
 import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
 import { brokerReport, diskOf, type ReportingBroker } from '../broker-report.js';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { handleRequests } from '../cluster/handle-requests.js';
+import { joinBroker } from '../cluster/join-broker.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
-import { replicaProgram } from '../cluster/replica-program.js';
 import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
-import { sharesLogs } from '../configuration/cluster-options.js';
 import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
 import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
 import { releaseCopy } from '../copy/release-copy.js';
@@ -45,7 +43,6 @@ import { DiskProblems } from '../problems/disk/disk-problems.js';
 import { DiskUsage } from '../problems/disk/disk-usage.js';
 import { HistoryProblems } from '../problems/history-problems.js';
 import { RetentionProblems } from '../problems/retention-problems.js';
-import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
@@ -236,7 +233,11 @@ export class BrokerBackend implements ServedBackend {
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     // This check comes first, because joining a cluster already changes the data.
     await refuseUnfinishedRestore(dataDirectory);
-    const cluster = (this.#cluster = await this.#joinCluster());
+    const cluster = (this.#cluster = await joinBroker(this.options, {
+      ...this.#identity,
+      reservedBytes: this.#neededDiskBytes,
+      isReadModelCaughtUp: (partitionId) => this.#history?.isCaughtUp?.(partitionId) === true,
+    }));
     this.#isCopy = await startsAsCopy(dataDirectory, cluster?.configuration);
     if (this.#isCopy) this.options = optionsOfCopy(this.options);
     this.#notifications = await this.#openNotifications();
@@ -411,35 +412,6 @@ export class BrokerBackend implements ServedBackend {
       brokerVersion: version = COMPATIBLE_VERSION,
     } = this.options;
     return { host: advertisedHost ?? host, port: advertisedPort ?? COMMAND_API_PORT, version };
-  }
-
-  async #joinCluster(): Promise<JoinedCluster | undefined> {
-    const { cluster, dataDirectory, readModel, documents, logger, stopped } = this.options;
-    if (cluster === undefined) return undefined;
-    if (dataDirectory === undefined) {
-      throw new Error('Several brokers need a data directory each: start without --ephemeral.');
-    }
-    const history = readModel && { dataDirectory, reservedBytes: this.#neededDiskBytes };
-    const { settings: configured, ...leadership } = cluster;
-    const settings = { ...configured, directory: join(dataDirectory, 'nats') };
-    const broker: JoiningBroker = {
-      ...this.#identity,
-      leadership,
-      fillReadModel: fillReplicaReadModel(history, logger),
-      isReadModelCaughtUp: readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
-      replicaProgram: replicaProgram(history),
-      logger,
-      runtime: SYSTEM_RUNTIME,
-      stopped,
-    };
-    // A single broker does not load the conversion code, which only a cluster with shared logs needs.
-    if (!sharesLogs(cluster)) {
-      const restore = (await ConfigurationFile.stored(dataDirectory))?.restore;
-      return (await import('@grevy/cluster')).joinCluster(settings, { ...broker, restore });
-    }
-    const { joinWithData } = await import('../conversion/join-with-data.js');
-    const reservedBytes = this.#neededDiskBytes;
-    return joinWithData({ dataDirectory, settings, documents, reservedBytes, logger, stopped }, broker);
   }
 
   async #openNotifications(): Promise<ServerNotifications | undefined> {
