@@ -1,22 +1,17 @@
 /** The options and the interface of a server that listens on ports. */
 import type { BrokerLogger, ExporterSpec } from '@grevy/broker';
-import type { PostgresqlOptions } from '@grevy/exporter-postgresql/settings';
 import type { Logger } from '@grevy/gateway';
 import type { Loggers } from '@grevy/management';
 import type { RecordFormat } from '@grevy/protocol';
 import type { PublicReadModel } from '@grevy/read-model';
-import type { RestServerSettings } from '@grevy/rest';
 import type { BackupSettings } from './backup/open-backup-store.js';
-import type { ConfiguredBroker } from './configuration/broker-options.js';
 import type { ConfiguredCluster } from './configuration/cluster-options.js';
-import type { ConfiguredGateway } from './configuration/gateway-options.js';
-import type { ReadModelSettings } from './configuration/read-model-options.js';
-import type { DocumentSettings } from './documents/document-settings.js';
 import type { EmbeddedServer } from './embedded-options.js';
 import type { NotificationSettings } from './notifications/notification-settings.js';
 import type { EffectiveRules } from './rules/effective-rules.js';
+import type { RuledOptions } from './rules/ruled-options.js';
 
-export interface ServerOptions {
+export interface ServerOptions extends RuledOptions {
   readonly host: string;
   /** gRPC port; 0 for any free one. */
   readonly port: number;
@@ -37,8 +32,6 @@ export interface ServerOptions {
   readonly managementHostNames?: readonly string[] | undefined;
   /** The folder for all data, or undefined to keep everything in memory. */
   readonly dataDirectory: string | undefined;
-  /** The time within which deleted values leave the data directory; seven days by default. */
-  readonly erasureDeadlineMs?: number;
   /** The number of partitions, 1 by default. If there are several, they run on other threads. */
   readonly partitionCount?: number;
   /** File to which every record is written as a line of JSON. */
@@ -48,23 +41,8 @@ export interface ServerOptions {
   /** Whether the format is only a default, so that an existing file keeps the format in which it was written. */
   readonly isRecordsFileFormatImplied?: boolean;
   readonly exporters?: readonly ExporterSpec[];
-  readonly broker?: ConfiguredBroker;
   /** The settings of the cluster, or undefined for a single broker. A cluster needs a data directory. */
   readonly cluster?: ConfiguredCluster | undefined;
-  readonly gateway?: ConfiguredGateway;
-  /** The settings of the REST API, or undefined if it is not served. */
-  readonly rest?: RestServerSettings | undefined;
-  /** The settings of the read model behind `Server.readModel`. If they are undefined, there is no read model. */
-  readonly readModel?: ReadModelSettings | undefined;
-  /**
-   * Warnings about retention settings under which data is deleted later than the configured period. They appear in the list of
-   * problems, and each begins with the name of its setting.
-   */
-  readonly retentionWarnings?: readonly string[];
-  /** Exports the history to PostgreSQL; undefined for no export. It needs a read model. */
-  readonly postgresql?: PostgresqlOptions | undefined;
-  /** The stores of `/v2/documents`; by default the built-in one alone. */
-  readonly documents?: DocumentSettings | undefined;
   /** Where backups go; undefined for none. It needs a data directory. */
   readonly backups?: BackupSettings | undefined;
   /** Notifications of user tasks, and alerts; undefined for none. They need a read model. */
@@ -74,8 +52,6 @@ export interface ServerOptions {
    * these options alone.
    */
   readonly rules?: EffectiveRules | undefined;
-  /** Returns whether a management endpoint is enabled. By default, all are. */
-  readonly isEndpointEnabled?: (id: string) => boolean;
   /**
    * The environment variables, `process.env` by default. The start fails if a variable asks for a security feature that these
    * options do not enable.

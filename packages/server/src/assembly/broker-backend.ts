@@ -50,7 +50,7 @@ import { startSingleBrokerReadModel } from '../read-model/single-broker-read-mod
 import type { ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions, restServerState } from '../rest-server-state.js';
 import { followerOfBroker } from '../rules/broker-rules.js';
-import type { RuledOptions } from '../rules/effective-rules.js';
+import type { RuledOptions } from '../rules/ruled-options.js';
 import type { RulesFollower } from '../rules/rules-follower.js';
 import { BrokerScaling } from '../scaling/broker-scaling.js';
 import { ScalingClient } from '../scaling/scaling-client.js';

@@ -121,7 +121,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
     };
   }
 
-  /** Resolves when the ports first serve clients instead of refusing them. */
+  /** Resolves when the ports first serve clients, and the rules keep nothing from being ready. */
   untilServing(): Promise<void> {
     return this.#serving.promise;
   }
@@ -166,7 +166,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   async #followRules({ backend, observer, survey, port, restAddress }: OpenPorts): Promise<void> {
     while (this.#state === 'RUNNING') {
       const wanted = this.#clientOptions();
-      if (isDeepStrictEqual(wanted, this.#served)) return;
+      if (isDeepStrictEqual(wanted, this.#served)) return this.#reportServing();
       this.#served = undefined;
       try {
         await this.#closePorts();
@@ -186,7 +186,7 @@ export class ListeningFrontend implements Frontend<RunningServedBackend, Omit<Se
   }
 
   #reportServing(): void {
-    if (this.options.rules?.refusalOfClients !== undefined) return;
+    if (this.options.rules?.obstacle !== undefined) return;
     this.#gateway?.reportServing();
     this.#serving.resolve(undefined);
   }

@@ -2,7 +2,8 @@
 import { type Configuration, ConfigurationError, SETTINGS } from '@grevy/configuration';
 import { checkSettings, DEFAULT_SETTINGS } from '@grevy/gateway';
 import { systemZone } from '@grevy/runtime';
-import { EffectiveRules, type RuledOptions } from '../rules/effective-rules.js';
+import { EffectiveRules } from '../rules/effective-rules.js';
+import type { RuledOptions } from '../rules/ruled-options.js';
 import { brokerOptions } from './broker-options.js';
 import type { ServerSources } from './configuration-file.js';
 import { documentOptions } from './document-options.js';

@@ -14,21 +14,7 @@ import {
 import type { ListedRule, ManagedRules } from '@grevy/management';
 import { errorMessageOf } from '@grevy/protocol/error-reason';
 import type { RetentionSource } from '@grevy/read-model';
-import type { ServerOptions } from '../server-options.js';
-
-/** The options of a server that depend on rules. */
-export type RuledOptions = Pick<
-  ServerOptions,
-  | 'gateway'
-  | 'rest'
-  | 'broker'
-  | 'readModel'
-  | 'retentionWarnings'
-  | 'postgresql'
-  | 'documents'
-  | 'erasureDeadlineMs'
-  | 'isEndpointEnabled'
->;
+import type { RuledOptions } from './ruled-options.js';
 
 export interface FollowedRules {
   readonly rules: Rules;

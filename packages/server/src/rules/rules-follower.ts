@@ -24,13 +24,19 @@ import type { EffectiveRules } from './effective-rules.js';
 import { RuleReports } from './rule-reports.js';
 import { nextVersion, rulesOf, type Statements } from './stored-rules.js';
 
+interface BrokerIds {
+  readonly nodeId: number;
+  /** The ID of the installation's last restore, which is the same on all brokers; empty if there was none. */
+  readonly restoreId: string;
+}
+
 export interface RulesFollowerOptions {
   readonly effective: EffectiveRules;
   readonly bus: Pick<Bus, 'send' | 'topology' | 'onTopologyChange'>;
   /** The other nodes; undefined for a single server. */
   readonly cluster: Pick<BrokerRequests, 'ask' | 'brokerIds' | 'publish' | 'onNotification'> | undefined;
   /** Undefined for a standalone gateway. */
-  readonly broker: { readonly nodeId: number; readonly restoreId: string } | undefined;
+  readonly broker: BrokerIds | undefined;
   /** Whether the heartbeat of a broker says that it requires credentials. Only a standalone gateway asks. */
   readonly requiresCredentials?: () => boolean;
   readonly file?:
@@ -135,20 +141,25 @@ export class RulesFollower {
 
   /** @returns whether nothing is left to do until something changes */
   async #synchronize(): Promise<boolean> {
-    const { effective, broker, bus } = this.options;
+    const { effective, broker } = this.options;
     const stored = await this.#query();
     if (stored === undefined) return this.#isOverdue && this.#followCopies();
     await this.#remember(stored);
-    const isBeforeUpgrade = stored === NONE_STORED;
     // Rules that partition 1 has lost with its log still count.
     const basis = this.#copy ?? stored;
     const rules = rulesOf(basis);
-    if (rules === undefined && isBeforeUpgrade) return this.#followOwnSettings(true);
+    if (rules === undefined && stored === NONE_STORED) return this.#followOwnSettings(true);
     if (broker === undefined) {
       if (rules === undefined) return this.#awaitFirstRules();
       this.#follow(rulesOfGateway(rules, effective.statement), basis, new Map(), true);
       return true;
     }
+    return this.#propose(broker, stored, rules);
+  }
+
+  /** Follows the rules as this broker's settings change them, and stores the change. */
+  async #propose(broker: BrokerIds, stored: RulesValue, rules: Rules | undefined): Promise<boolean> {
+    const { bus, cluster } = this.options;
     this.#followsRestore ??= stored.version > 0 && stored.restoreId !== broker.restoreId;
     const { statements, isComplete } = await this.#statements(broker.nodeId, rules);
     if (rules === undefined && !isComplete) return this.#awaitFirstRules();
@@ -157,7 +168,7 @@ export class RulesFollower {
     const next = nextVersion(stored, decided.rules, statements, { id, restoreId: broker.restoreId });
     // Standalone gateways wait for the first version. A single server without rules needs none.
     const isDue =
-      stored.version === 0 ? this.options.cluster !== undefined : stored.restoreId !== next.restoreId;
+      stored.version === 0 ? cluster !== undefined : stored.restoreId !== next.restoreId;
     // The command is sent first, so that a new log begins with it. It is processed once the partition follows the rules.
     const storing =
       next.changed.length > 0 || isDue
