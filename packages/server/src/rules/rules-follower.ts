@@ -167,8 +167,7 @@ export class RulesFollower {
     const id = crypto.randomUUID();
     const next = nextVersion(stored, decided.rules, statements, { id, restoreId: broker.restoreId });
     // Standalone gateways wait for the first version. A single server without rules needs none.
-    const isDue =
-      stored.version === 0 ? cluster !== undefined : stored.restoreId !== next.restoreId;
+    const isDue = stored.version === 0 ? cluster !== undefined : stored.restoreId !== next.restoreId;
     // The command is sent first, so that a new log begins with it. It is processed once the partition follows the rules.
     const storing =
       next.changed.length > 0 || isDue
