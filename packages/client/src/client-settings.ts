@@ -1,4 +1,5 @@
 /** The settings of a client: options, then environment variables, then defaults (spec 02 §1.1, §3.1). */
+import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
 import type { Runtime } from '@grevy/protocol';
 import { exponentialBackoffBy } from './backoff.js';
 import {
@@ -92,9 +93,9 @@ export interface ClientOptions {
   readonly workerDefaults?: Partial<WorkerDefaults> | undefined;
   /**
    * Receives errors that reach no caller, such as an unreachable gateway while calls are being retried. By default they are
-   * printed to stderr. Workers have their own `onError`.
+   * printed to stderr. It also receives the errors of each worker that has no `onError` of its own.
    */
-  readonly onError?: ((error: unknown) => void) | undefined;
+  readonly onError?: ((error: unknown, job?: ActivatedJob) => void) | undefined;
   /**
    * The HTTP/2 implementation: `own` (the default) is the client's, which needs a fifth of the CPU time, and `platform` is
    * `node:http2`. The environment variable `ZEEBE_CLIENT_HTTP2` also sets this option.
@@ -137,6 +138,8 @@ export interface WorkerDefaults {
   readonly maxJobsActive?: number | undefined;
   readonly concurrency?: number | undefined;
   readonly pollIntervalMs?: number | undefined;
+  /** The default is the client's `onError`. */
+  readonly onError?: ((error: unknown, job: ActivatedJob | undefined) => void) | undefined;
 }
 
 export interface TlsSettings {
@@ -229,6 +232,7 @@ export function resolveSettings(options: ClientOptions): ClientSettings {
       stream: fromEnvironment('ZEEBE_CLIENT_WORKER_STREAM_ENABLED') === 'true',
       tenantIds: list(fromEnvironment('ZEEBE_DEFAULT_JOB_WORKER_TENANT_IDS')),
       ...options.workerDefaults,
+      onError: options.workerDefaults?.onError ?? options.onError,
     },
     onError,
     runtime,

@@ -28,8 +28,14 @@ export interface Tracing {
   aroundCall?<T>(info: CallInfo, run: () => Promise<T>): Promise<T>;
   /** Called when a streaming call starts. The returned function is called when the stream ends, with its error or undefined. */
   streamOpened?(info: CallInfo): (error: unknown) => void;
-  /** Wraps a job's handler and the report of its outcome. */
-  aroundJob?<T>(job: ActivatedJob, run: () => Promise<T>): Promise<T>;
+  /** Wraps a job's handler and the report of its outcome. `run` resolves to that outcome, and rejects if it was not reported. */
+  aroundJob?<T extends JobEnd>(job: ActivatedJob, run: () => Promise<T>): Promise<T>;
+}
+
+export interface JobEnd {
+  readonly outcome: JobOutcome;
+  /** What the handler has thrown, if the job was failed for that. */
+  readonly error?: unknown;
 }
 
 export interface CallEnd {

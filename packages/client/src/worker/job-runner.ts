@@ -5,7 +5,7 @@
  * 3. A report that fails for another reason never counts as a failure of the handler.
  */
 import { GatewayError } from '../gateway-error.js';
-import type { JobOutcome, JobSource } from '../instrumentation.js';
+import type { JobEnd, JobOutcome, JobSource } from '../instrumentation.js';
 import type { JsonObject, Variables } from '../json-mapper.js';
 import { WAITED_LEASE_SHARE, YIELD_TIMEOUT_MS } from '../limits.js';
 import type { ActivatedJob } from '@grevy/protocol/gateway-messages/client';
@@ -203,13 +203,12 @@ export class JobRunner {
       held.validation,
     );
     const { aroundJob } = this.gateway.tracing;
-    const run = async (): Promise<void> => {
-      try {
-        await this.#runHandler(held, context);
-      } finally {
+    const run = async (): Promise<JobEnd> => {
+      const thrown = await this.#runHandler(held, context).finally(() => {
         hasReturned = true;
-        await this.#failIfRejected(held, context);
-      }
+        return this.#failIfRejected(held, context);
+      });
+      return { outcome: context.outcome, ...thrown };
     };
     try {
       await (aroundJob === undefined ? run() : aroundJob.call(this.gateway.tracing, job, run));
@@ -232,9 +231,10 @@ export class JobRunner {
 
   /**
    * Runs the handler and reports its outcome.
+   * @returns the handler's error, if the job was failed for one
    * @throws the error that prevented the report
    */
-  async #runHandler(held: HeldJob, context: JobContext): Promise<void> {
+  async #runHandler(held: HeldJob, context: JobContext): Promise<Pick<JobEnd, 'error'>> {
     const { job, useless } = held;
     const hasReported = (): boolean => context.outcome !== 'unreported' || held.rejection !== undefined;
     let result: unknown;
@@ -247,11 +247,12 @@ export class JobRunner {
       if (hasReported() || useless.aborted) throw error;
       this.settings.onError(error, job);
       await context.fail(failureOf(error));
-      return;
+      return { error };
     }
-    if (!this.settings.autoComplete || hasReported()) return;
+    if (!this.settings.autoComplete || hasReported()) return {};
     if (useless.aborted) useless.signal.throwIfAborted();
     await context.complete(isVariables(result) ? result : undefined);
+    return {};
   }
 
   /**

@@ -118,7 +118,7 @@ export interface JobWorkerOptions<
   readonly signal?: AbortSignal;
   /**
    * Receives the errors that reach no caller: handler errors, failed polls, broken streams and failed reports. By default they
-   * are printed to stderr.
+   * go to the client's `onError`, or without one to stderr.
    */
   readonly onError?: (error: unknown, job: ActivatedJob | undefined) => void;
   readonly metrics?: JobWorkerMetrics;
