@@ -30,4 +30,9 @@ export interface ExporterController {
    * scheduled tasks, which must not throw. Servers always provide this method, but a test's controller may omit it.
    */
   reportBlocked?(reason: string | undefined): void;
+  /**
+   * Asks for the next records without the usual delay, because a reader of the read model waits for them.
+   * @internal
+   */
+  requestRecords?(): void;
 }

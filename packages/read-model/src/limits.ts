@@ -75,6 +75,12 @@ export const MAX_WRITE_DELAY_MS = 1_000;
 export const WRITE_PAUSE_MS = 50;
 
 /**
+ * On a quiet partition, a reader need not wait for that pause. Within `windowMs`, up to `count` transactions of at most `FEW_ROWS`
+ * rows are followed by a pause of only `pauseMs`.
+ */
+export const QUICK_WRITES = { count: 20, windowMs: 1_000, pauseMs: 2 } as const;
+
+/**
  * While a reader waits for a position, the read model writes early. It stops doing so after this many transactions, because the
  * position may lie beyond the end of the log, for example if a client has kept it from before a restore.
  */
@@ -797,6 +803,12 @@ export const MAX_INSTANCE_STATES = 10_000;
  * response indicates if there are more.
  */
 export const MAX_ITEMS_OF_STEP = 1_000;
+
+/**
+ * How many of a variable's latest values are read for the reply to a message. While they do not reach back to the message, each
+ * further read takes that many times more.
+ */
+export const FIRST_READ_VALUES = 4;
 
 /**
  * The thresholds for detecting a process instance that loops too fast. Its last `rounds` iterations must have taken at most

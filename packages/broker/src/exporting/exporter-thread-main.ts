@@ -36,6 +36,7 @@ class ExportingOfPartition {
       this.#exporting = await startFromDirectories(start, directories, metrics, {
         onStatus: (status) => this.#statusIs(status),
         log: (line) => this.send({ kind: 'log', line }),
+        onRecordsRequested: () => this.send({ kind: 'recordsRequested' }),
       });
       this.send({ kind: 'opened' });
       void this.#sendAgainAndAgain(metrics);

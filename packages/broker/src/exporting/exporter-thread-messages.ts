@@ -20,6 +20,8 @@ export type ToExporting =
 export type FromExporting =
   /** Acknowledges a `committed` message, so that the partition may send the next one. */
   | { readonly kind: 'committedSeen' }
+  /** Asks for the next `committed` message at once, because a reader waits for its records. */
+  | { readonly kind: 'recordsRequested' }
   | { readonly kind: 'status'; readonly status: ExportingStatus }
   | { readonly kind: 'metrics'; readonly metrics: readonly object[] }
   | { readonly kind: 'log'; readonly line: ExporterLogLine }

@@ -5,4 +5,6 @@ import type { ExportingStatus } from '@grevy/management';
 export interface ExportingObserver {
   readonly onStatus: (status: ExportingStatus) => void;
   readonly log: (line: ExporterLogLine) => void;
+  /** Called when a reader waits for records that the exporters have not got yet. */
+  readonly onRecordsRequested?: () => void;
 }

@@ -304,6 +304,7 @@ export class PartitionExporting {
             onReported: (reason) => {
               loop.reportBlocked(reason);
             },
+            onRecordsRequested: observer.onRecordsRequested,
             onFailure: (error) => {
               loop.fail(error);
             },

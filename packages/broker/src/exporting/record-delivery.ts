@@ -40,6 +40,8 @@ export interface RecordDeliveryOptions {
   readonly onFailure: (error: unknown) => void;
   /** Called when the exporter reports that it is blocked, or that it has recovered. */
   readonly onReported: (reason: string | undefined) => void;
+  /** Called when a projection asks for the next records without a delay. */
+  readonly onRecordsRequested?: (() => void) | undefined;
 }
 
 export class RecordDelivery implements Delivery {
@@ -135,7 +137,7 @@ export class RecordDelivery implements Delivery {
   }
 
   #controller(): ExporterController {
-    const { checks, isProjection, progress, onReported } = this.#options;
+    const { checks, isProjection, progress, onReported, onRecordsRequested } = this.#options;
     return {
       updateLastExportedRecordPosition: (position, metadata) =>
         this.#checked(() => {
@@ -158,6 +160,7 @@ export class RecordDelivery implements Delivery {
       reportBlocked: (reason: unknown) => {
         onReported(reason === undefined || reason === null ? undefined : messageOf(reason));
       },
+      ...(isProjection && onRecordsRequested && { requestRecords: onRecordsRequested }),
     };
   }
 

@@ -16,11 +16,13 @@ export interface ExportingLink {
 }
 
 export class ThreadedExporting implements ExportingHost {
-  /** Whether a `committed` message is unacknowledged. At most one is in flight, because the thread may be slower than the log. */
+  /** Whether a `committed` message is unacknowledged. Only a reader can cause a second, because the thread may be slower than the log. */
   #noticeUnderWay = false;
   /** The latest committed position that has not been sent to the thread yet. */
   #latestCommitted: number | undefined;
   #noticeDelay: Timer | undefined;
+  /** Whether a reader waits for the next commit, which is then sent without a delay. */
+  #isRequested = false;
   #metrics: readonly object[] = [];
   /** The callbacks of the pending retries of refused records, by retry ID. */
   readonly #retries = new Map<number, (failure: string | undefined) => void>();
@@ -33,6 +35,7 @@ export class ThreadedExporting implements ExportingHost {
 
   notifyCommitted(position: number): void {
     this.#latestCommitted = position;
+    if (this.#isRequested) return this.#sendNotice();
     if (this.#noticeUnderWay || this.#noticeDelay !== undefined) return;
     this.#noticeDelay = SYSTEM_RUNTIME.after(COMMITTED_NOTICE_DELAY_MS, () => this.#sendDelayedNotice());
   }
@@ -80,6 +83,9 @@ export class ThreadedExporting implements ExportingHost {
     } else if (message.kind === 'retried') {
       this.#retries.get(message.id)?.(message.failure);
       this.#retries.delete(message.id);
+    } else if (message.kind === 'recordsRequested') {
+      this.#isRequested = true;
+      this.#sendNotice();
     } else if (message.kind === 'committedSeen') {
       this.#noticeUnderWay = false;
       if (this.#latestCommitted !== undefined) this.notifyCommitted(this.#latestCommitted);
@@ -87,9 +93,14 @@ export class ThreadedExporting implements ExportingHost {
   }
 
   #sendDelayedNotice(): void {
+    if (this.#noticeDelay !== undefined) this.#sendNotice();
+  }
+
+  #sendNotice(): void {
     const position = this.#latestCommitted;
-    if (this.#noticeDelay === undefined || position === undefined) return;
-    this.#noticeDelay.cancel();
+    if (position === undefined) return;
+    this.#noticeDelay?.cancel();
+    this.#isRequested = false;
     this.#noticeDelay = undefined;
     this.#latestCommitted = undefined;
     this.#noticeUnderWay = true;

@@ -11,6 +11,7 @@ import {
   MAX_ANNOUNCEMENT_PAUSES,
   MAX_WRITE_DELAY_MS,
   MAX_WRITES_FOR_POSITION,
+  QUICK_WRITES,
   RETRY_PAUSE_MS,
   WRITE_PAUSE_MS,
 } from '../limits.js';
@@ -20,7 +21,7 @@ import type { WrittenFile } from './written-file.js';
 export interface WriteScheduleOptions {
   readonly projection: Pick<Projection, 'position' | 'writtenPosition'>;
   readonly file: Pick<WrittenFile, 'unwritten'>;
-  readonly controller: Pick<ExporterController, 'scheduleCancellableTask'>;
+  readonly controller: Pick<ExporterController, 'scheduleCancellableTask' | 'requestRecords'>;
   /**
    * Tells the readers that there are changes which are not yet written to the database file. A reader then asks for them to be
    * written when it runs its next query.
@@ -42,10 +43,11 @@ export class WriteSchedule {
   #announcement: ScheduledTask | undefined;
   #latestWrite: ScheduledTask | undefined;
   /**
-   * Whether a waiting reader may trigger a write now. It is false for `WRITE_PAUSE_MS` after each such write, so that readers
+   * Whether a waiting reader may trigger a write now. It is false for a pause after each such write, so that readers
    * cannot cause too many transactions.
    */
   #mayWriteForReader = true;
+  #recentQuickWrites = 0;
   #pausesSinceRecord = 0;
   #isFailing = false;
 
@@ -86,6 +88,11 @@ export class WriteSchedule {
     this.#latestWrite = this.#after(RETRY_PAUSE_MS, this.options.write);
   }
 
+  /** Whether so little is written that readers may be served at once. */
+  get #isQuiet(): boolean {
+    return this.options.file.unwritten <= FEW_ROWS && this.#recentQuickWrites < QUICK_WRITES.count;
+  }
+
   get #isAwaited(): boolean {
     return this.#awaitedPosition > this.#publishedPosition;
   }
@@ -113,16 +120,24 @@ export class WriteSchedule {
     if (!this.#isAwaited || !this.#mayWriteForReader || this.#isFailing) return;
     const hasArrived = this.#awaitedPosition <= projection.position;
     if (!hasArrived) {
+      if (this.#isQuiet) this.options.controller.requestRecords?.();
       if (this.#announcement === undefined && this.#latestWrite !== undefined) this.#planAnnouncement(1);
       return;
     }
     this.#mayWriteForReader = false;
-    this.#after(WRITE_PAUSE_MS, () => {
+    this.#after(this.#takePauseMs(), () => {
       this.#mayWriteForReader = true;
       this.#writeIfAwaited();
     });
     this.#cancel();
     this.#latestWrite = this.#after(0, write);
+  }
+
+  #takePauseMs(): number {
+    if (!this.#isQuiet) return WRITE_PAUSE_MS;
+    this.#recentQuickWrites += 1;
+    this.#after(QUICK_WRITES.windowMs, () => (this.#recentQuickWrites -= 1));
+    return QUICK_WRITES.pauseMs;
   }
 
   #cancel(): void {
