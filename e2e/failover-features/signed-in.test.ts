@@ -4,6 +4,10 @@ import { administrator } from './administrator.js';
 import { erasure } from './erasure.js';
 import { nextStep } from './next-step.js';
 import { notifications } from './notifications.js';
+import { replies } from './replies.js';
 import { describeFailover } from './shared-failover.js';
 
-describeFailover({ features: [administrator, erasure, notifications, nextStep], isConcurrent: true });
+describeFailover({
+  features: [administrator, replies, erasure, notifications, nextStep],
+  isConcurrent: true,
+});

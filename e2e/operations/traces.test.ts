@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { GrevyClient, traceContextOf } from '@grevy/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { startOtlpReceiver } from '@grevy/test-support/mocks/otlp-receiver';
+import { modelToXml } from '@grevy/test-support/models/model-language';
 import { startServer } from '@grevy/test-support/server/running-server';
 
 const task = (id) =>
@@ -116,4 +117,62 @@ test('an instance with an incident and a call is one trace across a crash, and i
   expect(receiver.requests.filter(({ body }) => body.includes('secret-4711'))).toEqual([]);
   await vi.waitUntil(() => readFileSync(records, 'utf8').includes('"ship"'), 30_000);
   expect(readFileSync(records, 'utf8')).not.toContain('traceparent');
+});
+
+test("a start or a message links its instance's trace to the caller's span, over gRPC and REST", async () => {
+  const receiver = await startOtlpReceiver();
+  const server = await startServer(['--ephemeral'], {
+    ZEEBE_BROKER_CLUSTER_PARTITIONSCOUNT: '2',
+    ZEEBE_BROKER_EXPORTERS_TRACES_CLASSNAME: 'io.grevy.exporter.OpenTelemetryExporter',
+    OTEL_EXPORTER_OTLP_ENDPOINT: receiver.origin,
+    OTEL_BSP_SCHEDULE_DELAY: '0',
+  });
+  const traceId = 'ab'.repeat(16);
+  let spanId = 'invalid';
+  const client = new GrevyClient({
+    address: server.address,
+    restAddress: server.restAddress,
+    tracing: {
+      aroundCall: ({ headers }, run) => (headers.set('traceparent', `00-${traceId}-${spanId}-01`), run()),
+    },
+  });
+  onTestFinished(async () => {
+    await client.close();
+    await server.stop();
+    receiver.close();
+  });
+  const model = `process order
+    start: startEvent
+    ordered: startEvent onMessage=ordered
+    pay: receiveTask message=paid correlationKey="=id"
+    f1: start -> pay`;
+  await client.deployResource({
+    resources: [{ name: 'order.bpmn', content: Buffer.from(modelToXml(model)) }],
+  });
+  const calls = [
+    ['message paid', () => client.publishMessage({ name: 'paid', correlationKey: 'a', timeToLive: 600_000 })],
+    [
+      'start order',
+      () => client.createProcessInstanceWithResult({ bpmnProcessId: 'order', variables: { id: 'a' } }),
+    ],
+    ['message ordered', () => client.correlateMessage({ name: 'ordered' })],
+  ];
+
+  await client.correlateMessage({ name: 'ordered' });
+  for (const [index, [, call]] of calls.entries()) {
+    spanId = String(index + 1).repeat(16);
+    await call();
+  }
+
+  const named = (name) => receiver.spans.filter((span) => span.name === name);
+  await expect
+    .poll(() => [...calls.map(([name]) => name), 'order'].map((name) => named(name).length))
+    .toEqual([1, 1, 1, 3]);
+  for (const [index, [name]] of calls.entries()) {
+    const [span] = named(name);
+    expect(span.links).toEqual([{ traceId, spanId: String(index + 1).repeat(16) }]);
+    expect(receiver.spans).toContainEqual(
+      expect.objectContaining({ traceId: span.traceId, spanId: span.parentSpanId }),
+    );
+  }
 });

@@ -1,4 +1,4 @@
-// `grevy wait` against a server.
+// `grevy wait` and `grevy request` against a server.
 // @module-tag long
 import { once } from 'node:events';
 import { createServer } from 'node:http';
@@ -54,4 +54,25 @@ it('repeats short requests after a timeout, a proxy error and a lost connection'
     stderr: expect.stringContaining('Retrying'),
   });
   expect(bodies).toEqual(Array(4).fill({ elementIds: ['pay'], onlyNamed: true, requestTimeout: 25_000 }));
+});
+
+it('sends a message and prints its reply, or fails with the reason', async () => {
+  const api = await startEmbeddedApi();
+  onTestFinished(() => api.stop());
+  const model = `process quote
+    start: startEvent onMessage=ask
+    price: scriptTask script="=seats * 2" result=price
+    f1: start -> price`;
+  await deployed(api, modelToXml(model));
+  const request = (words) =>
+    run('grevy', ['request', ...words.split(' '), '--rest-address', `http://${api.restAddress}`]);
+
+  expect((await request('quote ask --variables {"seats":9007199254740993} --variable price')).stdout).toMatch(
+    /its work has ended: price\nVariables: {"price":18014398509481986}\n$/,
+  );
+  expect(JSON.parse((await request('quote ask --element start --json')).stdout).status).toBe('ELEMENT');
+  expect(await request('quote other')).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining("'other'"),
+  });
 });

@@ -21,7 +21,9 @@ import { KeyedStarts, type StartName } from './keyed-starts.js';
 import { WAITING_CALL_GRACE_MS, YIELD_TIMEOUT_MS } from './limits.js';
 import type { DeploymentWarnings } from '@grevy/protocol/model-warnings';
 import type * as messages from '@grevy/protocol/gateway-messages/client';
+import { CaseClient } from './rest/case-client.js';
 import { DocumentClient } from './rest/document-client.js';
+import { waitAtGateway } from './rest/instance-waits.js';
 import { type CorrelateMessageResponse, correlationCall } from './rest/message-correlation.js';
 import type { WaitForNextStepRequest, WaitForNextStepResponse } from './rest/next-step.js';
 import {
@@ -33,7 +35,6 @@ import { RestCaller } from './rest/rest-calls.js';
 import { UserTaskClient } from './rest/user-task-client.js';
 import { rowSkipCall, type SkipRowRequest, type SkipRowResponse } from './rest/row-skip.js';
 import * as edits from './rest/variable-edits.js';
-import { waitForNextStep } from './rest/wait-for-next-step.js';
 import type { DecisionOutput, JobTypes, ProcessTypes } from './typed/model-types.js';
 import type {
   DecisionId,
@@ -67,6 +68,7 @@ type Answer<N extends keyof messages.UnaryCalls> = Promise<
  */
 export class GrevyClient implements JobGateway {
   readonly settings: ClientSettings;
+  readonly cases: CaseClient;
   readonly userTasks: UserTaskClient;
   readonly documents: DocumentClient;
   readonly #channel: GatewayChannel;
@@ -82,6 +84,7 @@ export class GrevyClient implements JobGateway {
     this.#channel = new GatewayChannel(this.settings, transport);
     this.#keyedStarts = new KeyedStarts(this.#channel, transport);
     this.#rest = new RestCaller(this.#channel, this.settings, options.transport);
+    this.cases = new CaseClient(this.#rest, this.settings);
     this.userTasks = new UserTaskClient(this.#rest, this.settings);
     this.documents = new DocumentClient(this.#rest, this.jsonMapper);
   }
@@ -165,7 +168,7 @@ export class GrevyClient implements JobGateway {
    * until the instance has ended. A timeout is a status and no error. The call only reads, and goes to the REST API.
    */
   waitForNextStep(request: WaitForNextStepRequest, options?: CallOptions): Promise<WaitForNextStepResponse> {
-    return waitForNextStep(this.#rest, this.settings, request, options);
+    return waitAtGateway('WaitForNextStep', this.#rest, this.settings, request, options);
   }
 
   /** Assigns a business id to a root instance that has none. This works only while business ids are not required to be unique. */

@@ -20,6 +20,7 @@ export type {
   CallName,
   CallRetry,
   ClientMetrics,
+  JobEnd,
   JobOutcome,
   JobSource,
   JobWorkerMetrics,
@@ -48,6 +49,8 @@ export type {
   DocumentReference,
   UploadDocumentRequest,
 } from './rest/document-client.js';
+export type { CaseClient } from './rest/case-client.js';
+export type * from './rest/case-messages.js';
 export type { CorrelateMessageRequest, CorrelateMessageResponse } from './rest/message-correlation.js';
 export type * from './rest/next-step.js';
 export type { SuspensionRequest } from './rest/process-instance-requests.js';

@@ -48,6 +48,8 @@ export interface Caller extends AccessLifetime {
   readonly gone: boolean;
   /** The unparsed header `Idempotency-Key`. It only has an effect when a process instance is created. */
   readonly idempotencyHeader?: string | undefined;
+  /** The unparsed header `traceparent`. It only has an effect on starts and messages. */
+  readonly traceparentHeader?: string | undefined;
   /** Called for each accepted command, with the log position that a reader must reach to see the command's effect. */
   answered?(partitionId: number, position: number): void;
 }

@@ -29,6 +29,7 @@ import type { SecretSource } from './secrets/secret-source.js';
 import { SecretStore } from './secrets/secret-store.js';
 import { DEFAULT_SETTINGS } from './default-settings.js';
 import { type GatewaySettings, checkSettings } from './settings.js';
+import type { CaseReader } from './cases/case-reader.js';
 import { type AwaitStep, StepWaits } from './step-waits.js';
 import { Tenants } from './tenants.js';
 import type { RestCallSources } from './rest-calls.js';
@@ -46,6 +47,8 @@ export interface GatewayCoreOptions extends RestCallSources {
   readonly resourceHistory?: ResourceHistory | undefined;
   /** Waits for the next step of a process instance, using the read model. Undefined without a read model. */
   readonly awaitStep?: AwaitStep | undefined;
+  /** Reads cases, tasks with their forms, and replies. Undefined without a read model. */
+  readonly caseReader?: CaseReader | undefined;
   /** A source of secrets that replaces the files and environment variables named in `settings.secrets`. */
   readonly secretSource?: SecretSource | undefined;
   readonly logger?: Logger;
@@ -164,6 +167,7 @@ export function openGateway(options: GatewayCoreOptions): GatewayCore {
     passwords,
     signOuts,
     stepWaits,
+    caseReader: options.caseReader,
     settings,
     longPolling,
     jobStreams,

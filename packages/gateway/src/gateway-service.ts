@@ -2,7 +2,13 @@
  * Exposes each RPC of the service `gateway_protocol.Gateway` as a method of the transport. It does the work that all calls share:
  * authentication, role checks, decoding, refusing calls during shutdown, and mapping unexpected errors.
  */
-import { type Access, PHYSICAL_TENANT_HEADER, unknownPhysicalTenant, warningTrailers } from '@grevy/protocol';
+import {
+  type Access,
+  PHYSICAL_TENANT_HEADER,
+  TRACEPARENT_HEADER,
+  unknownPhysicalTenant,
+  warningTrailers,
+} from '@grevy/protocol';
 import { GREVY_VERSION, GREVY_VERSION_TRAILER } from '@grevy/protocol/grevy-version';
 import { MASKS_TRAILER } from '@grevy/protocol/masked-placeholder';
 import { DOWN_BROKERS_TRAILER, outageOf } from '@grevy/protocol/outage';
@@ -28,7 +34,7 @@ import { refusalOfRole } from './auth/roles.js';
 import type { SignOuts } from './auth/sign-outs.js';
 import { authorize } from './authorize.js';
 import type { Caller, Identified } from './caller.js';
-import type { CommandServices } from './command.js';
+import type { CaseServices } from './cases/case-reader.js';
 import {
   malformedRequest,
   notFound,
@@ -59,9 +65,9 @@ import { StreamResponses } from './rpc/stream-responses.js';
 import type { UnaryAnswer, UnaryRpc } from './rpc/unary-rpc.js';
 import type { StepWaits } from './step-waits.js';
 
-export interface GatewayServices extends CommandServices, Authentication {
+export interface GatewayServices extends CaseServices, Authentication {
   readonly signOuts: Pick<SignOuts, 'add' | 'has' | 'onSignOut'>;
-  readonly stepWaits: Pick<StepWaits, 'serve'>;
+  readonly stepWaits: Pick<StepWaits, 'serve' | 'hold'>;
   /** Receives events about the calls of admitted callers, for metrics. */
   readonly observer: GatewayObserver | undefined;
   /** Whether the gateway takes no more calls. */
@@ -262,6 +268,10 @@ class CallerOf implements Caller {
 
   get idempotencyHeader(): string | undefined {
     return this.call.header(IDEMPOTENCY_HEADER);
+  }
+
+  get traceparentHeader(): string | undefined {
+    return this.call.header(TRACEPARENT_HEADER);
   }
 }
 

@@ -1,8 +1,11 @@
 /** Handles the REST-only calls for a client in the same process, without a network port (ADR 44). */
 import {
+  caseRequest,
   messageCorrelationRequest,
+  messageWithReplyRequest,
   nextStepRequest,
   Place,
+  replyWaitRequest,
   rowSkipRequest,
   userTaskAssignmentRequest,
   userTaskCompletionRequest,
@@ -29,6 +32,8 @@ import {
 } from '@grevy/protocol';
 import type { AuditedChange } from './audit/audited-change.js';
 import { auditIfRefused } from './audit/audited-rpcs.js';
+import { readCase, readTaskWithForm } from './cases/read-case.js';
+import { requestReply, waitForReply } from './cases/replies.js';
 import type { UnaryCommand } from './command.js';
 import { cancelProcessInstance } from './commands/cancel-process-instance.js';
 import { correlateMessage, correlationResultOf } from './commands/correlate-message.js';
@@ -74,6 +79,8 @@ const READING = {
   permission: perResource('PROCESS_DEFINITION.READ_USER_TASK', 'USER_TASK.READ'),
 } as const;
 
+const READING_CASES = { permission: perResource('PROCESS_DEFINITION.READ_PROCESS_INSTANCE') } as const;
+
 const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
   SearchUserTasks: ({ body }, context) => searchTasks(body, context),
   GetUserTask: async ({ userTaskKey = '' }, context) => {
@@ -92,8 +99,8 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
     return { userTaskKey, changeset: changeset ?? {}, action };
   }),
   CompleteUserTask: taskChange('COMPLETE', completeUserTask, (userTaskKey, body) => {
-    const { variables, action } = readBody(userTaskCompletionRequest, body);
-    return { userTaskKey, variables: variables ?? '', action };
+    const { variables, action, checkForm } = readBody(userTaskCompletionRequest, body);
+    return { userTaskKey, variables: variables ?? '', action, checkForm };
   }),
   SuspendProcessInstance: instanceChange('SUSPEND', suspendProcessInstance),
   ResumeProcessInstance: instanceChange('RESUME', resumeProcessInstance),
@@ -109,7 +116,7 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
     return execute(
       correlateMessage,
       () => ({ name, correlationKey, variables, tenantId, businessId }),
-      { entityType: 'RESOURCE', operationType: 'CREATE', kind: 'Message', entityKey: name, tenantId },
+      auditedMessage({ name, tenantId }),
       context,
       correlationResultOf,
     );
@@ -118,6 +125,30 @@ const HANDLERS: { readonly [N in RestCallName]: Handler<RestCalls[N]> } = {
     const caller = await admit(READING, () => undefined, call, services);
     const request = { ...readBody(nextStepRequest, body), processInstanceKey };
     return Buffer.from(await services.stepWaits.serve(request, caller, (leave) => call.onCancelled(leave)));
+  },
+  GetCase: async ({ body }, { call, services }) => {
+    const { access } = await admit(READING_CASES, () => undefined, call, services);
+    return Buffer.from(await readCase(readBody(caseRequest, body), access, services));
+  },
+  GetUserTaskWithForm: async ({ userTaskKey = '' }, { call, services }) => {
+    const { access } = await admit(READING, () => undefined, call, services);
+    return Buffer.from(await readTaskWithForm(userTaskKey, access, services));
+  },
+  RequestReply: async ({ body }, { call, services }) => {
+    const request = readBody(messageWithReplyRequest, body);
+    const audited = auditedMessage(request);
+    const caller = await admit(correlateMessage, () => audited, call, services);
+    try {
+      return Buffer.from(await requestReply(request, caller, services, (leave) => call.onCancelled(leave)));
+    } catch (error) {
+      await auditIfRefused(error, audited, caller, services);
+      throw error;
+    }
+  },
+  WaitForReply: async ({ processInstanceKey, body }, { call, services }) => {
+    const caller = await admit(READING_CASES, () => undefined, call, services);
+    const request = { ...readBody(replyWaitRequest, body), processInstanceKey };
+    return Buffer.from(await waitForReply(request, caller, services, (leave) => call.onCancelled(leave)));
   },
   CorrectIncident: editCall,
   EditVariables: editCall,
@@ -159,6 +190,16 @@ async function searchTasks(
   if (search !== undefined) return search(readBody(userTaskResource.searchRequest, body), access);
   const message = 'Finding user tasks needs the read model. Start the server with the option readModel: {}.';
   throw new GrpcError(StatusCode.FAILED_PRECONDITION, message);
+}
+
+function auditedMessage({
+  name,
+  tenantId = '',
+}: {
+  readonly name: string;
+  readonly tenantId?: string | undefined;
+}): AuditedChange {
+  return { entityType: 'RESOURCE', operationType: 'CREATE', kind: 'Message', entityKey: name, tenantId };
 }
 
 function taskChange<Request>(

@@ -1,20 +1,20 @@
 /**
- * Manages the requests that wait for an instance's next step, over REST and in-process: it limits their number, and ends them
+ * Manages the requests that wait for an instance's next step or for a reply, over REST and in-process: it limits their number, and ends them
  * early when necessary.
  */
 import type { NextStepRequest } from '@grevy/api';
-import { type Access, documentFromEntries, type JsonText, ownerOf, type Runtime } from '@grevy/protocol';
+import { type Access, ownerOf, type Runtime } from '@grevy/protocol';
 import { onAccessEnd } from './auth/open-calls.js';
 import type { Caller } from './caller.js';
 import { invalidArgument, noReadModel, shuttingDown } from './errors.js';
 import { GrpcError, StatusCode } from './grpc/status.js';
+import { jsonWithVariables, type NamedValues } from './json-with-variables.js';
 import { MAX_OPEN_STEP_WAITS, MAX_STEP_WAIT_MS } from './limits.js';
 
 export interface FoundStep {
   /** The response without its variables. */
   readonly step: object;
-  /** The step's variables, with values as JSON text. If two have the same name, the later one wins. */
-  readonly variables: readonly { readonly name: string; readonly value: string }[];
+  readonly variables: NamedValues;
 }
 
 /**
@@ -40,8 +40,21 @@ export class StepWaits {
     caller: Caller,
     onGone: (listener: () => void) => void,
   ): Promise<string> {
-    const { requestTimeout } = request;
-    if (this.awaitStep === undefined) throw noReadModel();
+    const { awaitStep } = this;
+    if (awaitStep === undefined) throw noReadModel();
+    const { step, variables } = await this.hold(request, caller, onGone, (signal) =>
+      awaitStep(request, caller.access, signal),
+    );
+    return jsonWithVariables(step, variables);
+  }
+
+  /** Counts a request as waiting while `run` lasts. The signal is aborted if the request has to end early. */
+  async hold<Result>(
+    { requestTimeout }: { readonly requestTimeout: number },
+    caller: Caller,
+    onGone: (listener: () => void) => void,
+    run: (signal: AbortSignal) => Promise<Result>,
+  ): Promise<Result> {
     if (this.#isClosed) throw shuttingDown();
     if (requestTimeout > MAX_STEP_WAIT_MS)
       throw invalidArgument(
@@ -57,10 +70,9 @@ export class StepWaits {
     this.#open.set(owner, (this.#open.get(owner) ?? new Set<AbortController>()).add(wait));
     this.#count += 1;
     try {
-      const { step, variables } = await this.awaitStep(request, caller.access, wait.signal);
+      const result = await run(wait.signal);
       wait.signal.throwIfAborted();
-      const values = new Map(variables.map(({ name, value }) => [name, value as JsonText]));
-      return `${JSON.stringify(step).slice(0, -1)},"variables":${documentFromEntries([...values])}}`;
+      return result;
     } finally {
       this.#remove(owner, wait);
       stopWatching();

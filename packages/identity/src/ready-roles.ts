@@ -18,6 +18,7 @@ export const READY_ROLE_IDS = [
   'operator',
   'starter',
   'worker',
+  'backend',
   'deployer',
 ] as const;
 export type ReadyRoleId = (typeof READY_ROLE_IDS)[number];
@@ -231,6 +232,29 @@ export const READY_ROLES: Readonly<Record<ReadyRoleId, ReadyRole>> = {
         'PROCESS_DEFINITION',
         ['UPDATE_PROCESS_INSTANCE'],
         'Work on the jobs of the process, set its variables, and correlate messages to its instances.',
+      ),
+      DOCUMENTS,
+      PUBLISHING,
+    ],
+  },
+  backend: {
+    name: 'Backend',
+    summary: 'Starts, reads, changes and cancels cases for a web service, and works on their jobs and tasks.',
+    rows: [
+      row(
+        'process',
+        'PROCESS_DEFINITION',
+        [
+          'CREATE_PROCESS_INSTANCE',
+          'READ_PROCESS_INSTANCE',
+          'UPDATE_PROCESS_INSTANCE',
+          'CANCEL_PROCESS_INSTANCE',
+          'READ_USER_TASK',
+          'CLAIM_USER_TASK',
+          'COMPLETE_USER_TASK',
+          'UPDATE_USER_TASK',
+        ],
+        'Start, read and cancel instances of the process, get their replies, and work on their jobs and user tasks.',
       ),
       DOCUMENTS,
       PUBLISHING,

@@ -23,6 +23,7 @@ const START = [
   'variables',
   'idempotencyHash',
   'requestHash',
+  'traceparent',
 ] as const;
 const CHANGE = ['userTaskKey', 'expected'] as const;
 const ASSIGNMENT = [...CHANGE, 'assignee'] as const;
@@ -41,7 +42,7 @@ export const TASK_LIST_COMMANDS: {
     ASSIGN: { fields: ASSIGNMENT, actions: ['assign'] },
     UPDATE: { fields: [...CHANGE, 'dueDate', 'followUpDate', 'priority'], actions: ['update'] },
     COMPLETE: {
-      fields: [...CHANGE, 'variables', 'keptValues', 'maskedVariables'],
+      fields: [...CHANGE, 'variables', 'keptValues', 'maskedVariables', 'checksForm'],
       actions: ['complete'],
     },
   },

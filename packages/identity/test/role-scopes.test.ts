@@ -37,9 +37,13 @@ it.each([
 });
 
 it.each([
-  ['process', 'PROCESS_DEFINITION', ['requester', 'clerk', 'support', 'operator', 'starter', 'worker']],
+  [
+    'process',
+    'PROCESS_DEFINITION',
+    ['requester', 'clerk', 'support', 'operator', 'starter', 'worker', 'backend'],
+  ],
   ['decision', 'DECISION_DEFINITION', ['support', 'operator']],
-  ['message', 'MESSAGE', ['support', 'operator', 'worker']],
+  ['message', 'MESSAGE', ['support', 'operator', 'worker', 'backend']],
 ] as const)('a role for one %s reaches no other process, decision, message or file', (kind, type, roles) => {
   const reached = roles
     .flatMap((role) => grantsOfReadyRole(role, { kind, id: 'one' }))
@@ -54,9 +58,10 @@ it.each([
   [/^(AUTHORIZATION|USER|GROUP|ROLE|TENANT|MAPPING_RULE|SECRET)\.|SYSTEM.UPDATE|RESOURCE.DELETE/, []],
   [/^USER_TASK.* \*$/, []],
   [/RESOURCE.CREATE/, ['deployer']],
-  [/READ_PROCESS_INSTANCE|READ_USER_TASK/, ['support', 'operator']],
-  [/(MODIFY|CANCEL|DELETE|SUSPEND|MIGRATE)_PROCESS_INSTANCE|(CLAIM|COMPLETE|UPDATE)_USER_TASK/, ['operator']],
-  [/UPDATE_PROCESS_INSTANCE \*/, ['operator', 'worker']],
+  [/READ_PROCESS_INSTANCE|READ_USER_TASK/, ['support', 'operator', 'backend']],
+  [/(MODIFY|DELETE|SUSPEND|MIGRATE)_PROCESS_INSTANCE/, ['operator']],
+  [/CANCEL_PROCESS_INSTANCE|(CLAIM|COMPLETE|UPDATE)_USER_TASK/, ['operator', 'backend']],
+  [/UPDATE_PROCESS_INSTANCE \*/, ['operator', 'worker', 'backend']],
   [/candidate/, ['clerk']],
 ])('permissions that match %s belong to %j', (pattern, roles) => {
   const holders = READY_ROLE_IDS.filter((role) =>

@@ -108,6 +108,11 @@ export interface RestCalls
   SkipRow: { readonly elementInstanceKey: string; readonly body: string };
   /** The body is JSON text. The response is the bytes of its JSON, so that numbers stay exact. */
   WaitForNextStep: { readonly processInstanceKey: string; readonly body: string };
+  /** The responses of these calls are the bytes of their JSON too. */
+  GetCase: { readonly body: string };
+  GetUserTaskWithForm: UserTaskCall;
+  RequestReply: { readonly body: string };
+  WaitForReply: { readonly processInstanceKey: string; readonly body: string };
 }
 
 export type RestCallName = keyof RestCalls;

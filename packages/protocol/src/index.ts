@@ -236,6 +236,7 @@ export {
 } from './values/user-task.js';
 export type * from './values/variable-document.js';
 export * from './trace-ids.js';
+export { VariableWriters } from './variable-writers.js';
 export {
   correlationKeyOfEntry,
   INSTANCE_ENTRIES,

@@ -11,6 +11,30 @@ export interface TracingSettings {
   readonly sampleRatio: number;
 }
 
+/** A span of another program, as its header `traceparent` names it. */
+export interface RemoteSpan {
+  readonly traceId: string;
+  readonly spanId: string;
+  readonly traceFlags: number;
+}
+
+export const TRACEPARENT_HEADER = 'traceparent';
+
+/** Version 00 of the header has exactly four fields, and later versions may append more. IDs of zeros are invalid. */
+const TRACEPARENT =
+  /^(?!ff|00.{54})[\da-f]{2}-(?!0{32})([\da-f]{32})-(?!0{16})([\da-f]{16})-([\da-f]{2})(?:-|$)/;
+
+/** Parses the header `traceparent`. Returns undefined for an invalid header, which the standard says to ignore. */
+export function remoteSpanOf(traceparent: string): RemoteSpan | undefined {
+  const [, traceId, spanId, flags = ''] = TRACEPARENT.exec(traceparent) ?? [];
+  if (traceId === undefined || spanId === undefined) return undefined;
+  return { traceId, spanId, traceFlags: Number.parseInt(flags, 16) };
+}
+
+export function traceparentOf({ traceId, spanId, traceFlags }: RemoteSpan): string {
+  return `00-${traceId}-${spanId}-${traceFlags.toString(16).padStart(2, '0')}`;
+}
+
 export class TraceIds {
   readonly #seed: bigint;
   readonly #sampleRatio: number;
@@ -53,8 +77,8 @@ export class TraceIds {
 
   /** Returns the value of the `traceparent` header that names the span of `key` as the parent. */
   traceparent(processInstanceKey: Key, key: Key): string {
-    const flags = this.isSampled(processInstanceKey) ? '01' : '00';
-    return `00-${this.traceId(processInstanceKey)}-${this.spanId(key)}-${flags}`;
+    const traceFlags = this.isSampled(processInstanceKey) ? 1 : 0;
+    return traceparentOf({ traceId: this.traceId(processInstanceKey), spanId: this.spanId(key), traceFlags });
   }
 
   #scrambled(key: Key): bigint {

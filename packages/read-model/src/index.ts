@@ -39,7 +39,7 @@ export { existingInstances, inPages } from './selection/in-pages.js';
 export { selectCases } from './selection/select-cases.js';
 export { selectMessages } from './selection/select-messages.js';
 export { catchUp, type LogEnds, resourceHistoryOf } from './selection/resource-history.js';
-export { countItems, pagesOf, selectItems } from './selection/select-items.js';
+export { countItems, equals, IS_RUNNING, pagesOf, selectItems } from './selection/select-items.js';
 export { ITEM_PERMISSIONS, permissionToFilter } from './selection/selecting-access.js';
 export {
   type BatchOperationCheck,
@@ -79,7 +79,8 @@ export type * from './queries/cases/cases.js';
 export type * from './queries/definition-resource.js';
 export type * from './queries/definition-statistics.js';
 export { replayLinesOf } from './queries/replay-records.js';
-export type { NextStepResult } from './queries/next-step.js';
+export type { Pending, Unread } from './queries/instance-tree.js';
+export { formOfTask, variablesOfTask } from './selection/task-with-form.js';
 export type { FoundRequest, RequestPlace } from './queries/requests.js';
 export type * from './queries/incident-statistics.js';
 export type { FoundVariable } from './queries/instance-events/event-variables.js';

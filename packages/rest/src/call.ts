@@ -62,6 +62,7 @@ export interface CallOrigin extends AccessLifetime {
   /** The log positions of the commands that this request has sent. */
   readonly reached: Positions;
   readonly idempotencyHeader: string | undefined;
+  readonly traceparentHeader: string | undefined;
   /** The URL at which the caller reaches this server, without a trailing slash. */
   readonly serverUrl: () => string;
   readonly isFromThisMachine: () => boolean;
@@ -122,6 +123,10 @@ export class Call implements Caller {
   withAllPermissions(): Call {
     const access = withAllPermissions(this.access);
     return access === this.access ? this : new Call(this.services, { ...this.origin, access });
+  }
+
+  get traceparentHeader(): string | undefined {
+    return this.origin.traceparentHeader;
   }
 
   get idempotencyHeader(): string | undefined {

@@ -107,7 +107,7 @@ it(`serves fields at their maximum without a server error (seed ${SEED})`, async
   for (const fields of byOperation.filter(({ length }) => length > 0)) {
     const { operation, path, max, filled } = pick(fields);
     const body = filled(Math.min(max, 1_000_000), pick(FILLERS));
-    if (/^\/jobs\/activation$|\/next-step$/.test(operation.path)) body.requestTimeout = -1;
+    if (/^\/jobs\/activation$|\/next-step$|reply$/.test(operation.path)) body.requestTimeout = -1;
     const reply = await send(scene.server, operation.method, operation.path.replaceAll(/\{\w+\}/g, KEY), {
       body,
     });

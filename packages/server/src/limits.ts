@@ -311,6 +311,12 @@ export const STEP_CATCH_UP_MS = 5_000;
 export const STEP_RETRY_MS = 500;
 
 /**
+ * For its first `totalMs`, a wait for a reply has each new record written to the read model at once. It asks for the next record
+ * in rounds, with a pause between them.
+ */
+export const EAGER_WAIT = { totalMs: 2_000, roundMs: 100, pauseMs: 1 } as const;
+
+/**
  * A request that waits for a process instance's next step reads the instance again while parallel tasks are still being created.
  * These are the delay between those reads in ms, and their maximum number.
  */

@@ -10,6 +10,7 @@ import { StandIns } from './jobs/stand-ins.js';
 import { MAX_RECORDS_WITHOUT_REST } from './limits.js';
 import { MemoryPartitions } from './partition/memory-partitions.js';
 import { PartitionBus } from './partition/partition-bus.js';
+import { caseReaderOf } from './process/case-reader.js';
 import { stepAwaiter } from './process/next-step.js';
 import type { ProjectFiles } from './project-files.js';
 import { testDocuments } from './test-documents.js';
@@ -89,6 +90,7 @@ export function engineParts(
   const gateway = openGateway({
     bus,
     awaitStep: stepAwaiter(partitions),
+    caseReader: caseReaderOf(partitions),
     searchUserTasks: (request, access) =>
       Promise.resolve(searchUserTasks(partitions.records, request, access)),
     settings: {

@@ -57,6 +57,8 @@ export const userTaskAuditLogFilter = named(
 export const userTaskCompletionRequest = namedObject('UserTaskCompletionRequest', {
   variables: optional(document),
   action: optional(text),
+  /** A Grevy extension: whether to reject variables that the task's form could not have submitted. */
+  checkForm: optional(flag),
   /** A Grevy extension: the masked values that the submitted form has left unchanged, and for which it sends placeholders. */
   keptValues: optional(document),
   /** A Grevy extension: the SHA-256 of each variable as the caller has read it, or an empty string if it did not exist. */

@@ -12,4 +12,5 @@ export {
 } from './bpmn-document.js';
 export { deadlockedJoins, type GraphNode, spreadTokens } from './deadlocked-joins.js';
 export { CATCH_EVENTS, SUB_PROCESSES, THROW_EVENTS } from './element-kinds.js';
+export { type FlowGraphNode, flowGraphOf, processIn } from './flow-graph.js';
 export { BPMN_NAMESPACE } from './namespaces.js';

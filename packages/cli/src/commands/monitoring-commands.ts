@@ -166,7 +166,7 @@ export function addMonitoringCommands(program: Command): void {
   addSuspensionCommands(program);
   addRestartCommand(program);
   addEraseCommand(program);
-  addWaitCommand(program);
+  addWaitCommands(program);
   for (const command of program.commands.slice(first).flatMap((each) => [each, ...each.commands])) {
     if (!command.options.some(({ long }) => long === '--json')) command.option('--json', 'print JSON');
     addServerFlags(command);
@@ -176,7 +176,7 @@ export function addMonitoringCommands(program: Command): void {
   }
 }
 
-function addWaitCommand(program: Command): void {
+function addWaitCommands(program: Command): void {
   program
     .command('wait')
     .summary('Wait for the next step of a process instance')
@@ -191,6 +191,23 @@ function addWaitCommand(program: Command): void {
     .option('--timeout <duration>', 'how long to wait', '1m')
     .option('--json', 'print the JSON response of the REST API')
     .action(restAction(async () => (await import('./instances/wait.js')).wait));
+  program
+    .command('request')
+    .summary('Send a message and show its reply')
+    .description(
+      'Send a message, and wait until the work that it triggers has ended or reached an element. Fails otherwise.',
+    )
+    .argument('<process>', 'ID of the process that replies')
+    .argument('<message>', 'name of the message')
+    .option('--key <key>', 'correlation key')
+    .option('--variables <json>', 'variables of the message: JSON, @FILE, or - for standard input')
+    .option('--business-id <id>', 'business ID of the instance')
+    .option('--tenant <id>', 'send the message in this tenant instead of the default one')
+    .option('--element <id>', 'also reply at this element; repeat it for several', repeated)
+    .option('--variable <name>', 'show this variable; repeat it for several', repeated)
+    .option('--timeout <duration>', 'how long to wait', '1m')
+    .option('--json', 'print the JSON response of the REST API')
+    .action(restAction(async () => (await import('./events/request-reply.js')).requestReply));
 }
 
 function addRestartCommand(program: Command): void {

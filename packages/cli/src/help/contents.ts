@@ -14,7 +14,7 @@ export const ALL_COMMANDS: Headings = {
   'Run servers': 'start dev demo env gateway connectors config status cluster nats notifications postgresql',
   'Build a project': 'init example check layout preview contract types feel dmn deploy',
   'Test processes': 'coverage simulate replay test-engine',
-  'Start and advance instances': 'create publish broadcast evaluate tasks wait business-id',
+  'Start and advance instances': 'create publish request broadcast evaluate tasks wait business-id',
   'Look at what runs':
     'problems processes instances instance incidents jobs job-types messages audit secrets',
   'Repair instances':

@@ -69,6 +69,7 @@ export const EXAMPLES: Readonly<Record<string, readonly string[]>> = {
   tasks: ['--assignee ann'],
   'tasks claim': [`${KEY} ann`],
   'tasks complete': [`${KEY} --variables '{"approved": true}'`],
+  request: ['subscription change-plan --key S-1 --variables @plan.json --variable price'],
   wait: [`${KEY} --timeout 5m`],
   'business-id': [`${KEY} A-17`],
   problems: [''],

@@ -55,12 +55,19 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
     }),
     response: 'json',
   },
-  WaitForNextStep: {
-    request: ({ processInstanceKey, body }) => ({
-      method: 'POST',
-      path: `/grevy/process-instances/${processInstanceKey}/next-step`,
-      body,
-    }),
+  WaitForNextStep: instanceWait('next-step'),
+  WaitForReply: instanceWait('reply'),
+  RequestReply: {
+    request: ({ body }) => ({ method: 'POST', path: '/grevy/messages/request-reply', body }),
+    response: 'bytes',
+  },
+  GetCase: {
+    request: ({ body }) => ({ method: 'POST', path: '/grevy/cases/lookup', body }),
+    response: 'bytes',
+    isIdempotent: true,
+  },
+  GetUserTaskWithForm: {
+    request: ({ userTaskKey }) => ({ method: 'GET', path: `/grevy/user-tasks/${userTaskKey}/with-form` }),
     response: 'bytes',
     isIdempotent: true,
   },
@@ -166,6 +173,18 @@ function userTask(method: RestRequest['method'], end: string): Route<UserTaskCal
       body,
     }),
     response: 'json',
+  };
+}
+
+function instanceWait(end: string): Route<'WaitForNextStep' | 'WaitForReply'> {
+  return {
+    request: ({ processInstanceKey, body }) => ({
+      method: 'POST',
+      path: `/grevy/process-instances/${processInstanceKey}/${end}`,
+      body,
+    }),
+    response: 'bytes',
+    isIdempotent: true,
   };
 }
 

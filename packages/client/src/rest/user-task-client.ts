@@ -5,8 +5,10 @@ import type { CallOptions } from '../gateway-channel.js';
 import { int64Halves, int64Text } from '../int64.js';
 import { variablesText } from '../json-mapper.js';
 import type { UserTaskOutput } from '../typed/model-types.js';
-import type { UserTaskId } from '../typed/names.js';
+import type { ProcessId, Unchecked, UserTaskId } from '../typed/names.js';
 import type { Checked } from '../typed/requests.js';
+import type { CaseVariables } from './case-messages.js';
+import { responseWithVariables } from './instance-waits.js';
 import type { RestCaller } from './rest-calls.js';
 import type * as messages from './user-task-messages.js';
 
@@ -33,6 +35,17 @@ export class UserTaskClient {
 
   async get(request: messages.UserTaskRequest, options?: CallOptions): Promise<messages.UserTask> {
     return this.#send('GetUserTask', keyOf(request), options);
+  }
+
+  /** Reads a task with its form and the variables that it sees. With generated types, `getWithForm<'order'>(…)` names its process. */
+  async getWithForm<P extends ProcessId = Unchecked>(
+    request: messages.UserTaskRequest,
+    options?: CallOptions,
+  ): Promise<messages.UserTaskWithForm<CaseVariables<P>>> {
+    return responseWithVariables(
+      await this.rest.call('GetUserTaskWithForm', keyOf(request), options),
+      this.settings,
+    );
   }
 
   /** Assigns the task. The call is rejected if another user is already assigned. */
@@ -63,7 +76,8 @@ export class UserTaskClient {
     options?: CallOptions,
   ): Promise<void> {
     const variables = variablesText(request.variables, this.settings.jsonMapper) || '{}';
-    const body = `{"variables":${variables},"action":${JSON.stringify(request.action ?? null)}}`;
+    const check = request.checkForm === true ? ',"checkForm":true' : '';
+    const body = `{"variables":${variables},"action":${JSON.stringify(request.action ?? null)}${check}}`;
     await this.#send('CompleteUserTask', { ...keyOf(request), body }, options);
   }
 

@@ -1,6 +1,6 @@
 /** Requests and responses about user tasks, with the field names of the REST API (spec 31 §4, §8). */
 import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
-import type { Variables } from '../json-mapper.js';
+import type { JsonObject, Variables } from '../json-mapper.js';
 import type { ProcessId, UserTaskId } from '../typed/names.js';
 
 /** The state of a user task. A state that ends in `ING` means that a task listener is running. */
@@ -41,6 +41,14 @@ export interface UserTask {
   readonly processDefinitionVersion: number;
   readonly processName: string | null;
   readonly tenantId: string;
+}
+
+export interface UserTaskWithForm<V = JsonObject> {
+  readonly userTask: UserTask;
+  /** The JSON of the linked or embedded form, or null if the task has none or an external one. */
+  readonly form: JsonObject | null;
+  /** The variables that the task sees, or that it saw when it ended. */
+  readonly variables: V;
 }
 
 /** A filter on one field: either a value to equal, or operators that must all match. */
@@ -129,4 +137,6 @@ export interface UpdateUserTaskRequest extends ChangeUserTaskRequest {
 
 export interface CompleteUserTaskRequest extends ChangeUserTaskRequest {
   readonly variables?: Variables;
+  /** Whether the engine rejects variables that the task's form could not have submitted, with INVALID_ARGUMENT. */
+  readonly checkForm?: boolean;
 }

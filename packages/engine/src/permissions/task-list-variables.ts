@@ -103,19 +103,22 @@ export function submissionRejection(
 /**
  * Returns the variables with which a user task is completed. Where the user has left a masked value unchanged, the real value is
  * put back. Such a completion is always validated against the task's form. Otherwise a user could move a masked value into a
- * visible field, or into another row of a list.
+ * visible field, or into another row of a list. Any other completion is validated if its sender asks for that.
  */
 export function variablesOfCompletion(
   processing: Processing,
   task: UserTaskValue,
   completion: UserTaskValue,
 ): JsonDocument | Rejection {
-  const { variables: submitted, keptValues } = completion;
-  if (keptValues === EMPTY_DOCUMENT) return submitted;
+  const { variables: submitted, keptValues, checksForm } = completion;
+  if (keptValues === EMPTY_DOCUMENT && !checksForm) return submitted;
   const { state } = processing;
   const form =
     formOfTask(state, task) ??
-    new Rejection('INVALID_ARGUMENT', "Expected a task with a form, because 'keptValues' is given");
+    new Rejection(
+      'INVALID_ARGUMENT',
+      `Expected a task with a form, because '${checksForm ? 'checkForm' : 'keptValues'}' is given`,
+    );
   const shown = (name: string) => variableOf(state, task.elementInstanceKey, name);
   return (
     submissionRejection(processing, form, task.elementInstanceKey, submitted, completion) ??

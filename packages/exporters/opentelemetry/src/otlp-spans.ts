@@ -58,7 +58,7 @@ export class OtlpSpans {
         ...(error !== undefined && { 'error.type': error.type }),
         ...(knownStartMs === undefined && { 'grevy.start_unknown': true }),
       },
-      links: link ? [{ context: this.#context(link.processInstanceKey, ids.spanId(link.key)) }] : [],
+      links: link ? [{ context: this.#contextOfLink(link) }] : [],
       events: [],
       ended: true,
       resource: this.#resource,
@@ -72,6 +72,11 @@ export class OtlpSpans {
   #context(processInstanceKey: Key, spanId: string): SpanContext {
     const traceFlags = this.#ids.isSampled(processInstanceKey) ? TraceFlags.SAMPLED : TraceFlags.NONE;
     return { traceId: this.#ids.traceId(processInstanceKey), spanId, traceFlags };
+  }
+
+  #contextOfLink(link: NonNullable<RecordSpan['link']>): SpanContext {
+    if ('traceId' in link) return { ...link, isRemote: true };
+    return this.#context(link.processInstanceKey, this.#ids.spanId(link.key));
   }
 
   #messageOf({ type, message }: NonNullable<RecordSpan['error']>): string {

@@ -7,10 +7,21 @@ import {
   NO_CATCH_EVENT_FOUND,
   NO_KEY,
   type RecordOf,
+  type RemoteSpan,
+  remoteSpanOf,
   type ValueType,
 } from '@grevy/protocol';
 
-export const TRACED_VALUE_TYPES: ReadonlySet<ValueType> = new Set(['PROCESS_INSTANCE', 'JOB', 'INCIDENT']);
+/** The entities whose lifetimes are spans. */
+const ENTITY_TYPES: ReadonlySet<ValueType> = new Set(['PROCESS_INSTANCE', 'JOB', 'INCIDENT']);
+
+export const TRACED_VALUE_TYPES: ReadonlySet<ValueType> = ENTITY_TYPES.union(
+  new Set<ValueType>([
+    'PROCESS_INSTANCE_CREATION',
+    'MESSAGE_SUBSCRIPTION',
+    'MESSAGE_START_EVENT_SUBSCRIPTION',
+  ]),
+);
 
 /** The span of `key` in the trace of a process instance. */
 export interface SpanReference {
@@ -28,20 +39,46 @@ export interface RecordSpan {
   /** The key of the parent span, or `NO_KEY` for the root of a trace. */
   readonly parentKey: Key;
   readonly attributes: Attributes;
-  readonly link?: SpanReference;
+  readonly link?: SpanReference | RemoteSpan;
   /** The span's error, if any. Its message may contain the values of variables. */
   readonly error?: { readonly type: string; readonly message: string };
 }
 
 /** Whether the record creates or activates its entity, and so marks the start time of that entity's span. */
-export function startsSpan({ intent }: AnyRecord): boolean {
-  return intent === 'ELEMENT_ACTIVATING' || intent === 'CREATED';
+export function startsSpan({ valueType, intent }: AnyRecord): boolean {
+  return ENTITY_TYPES.has(valueType) && (intent === 'ELEMENT_ACTIVATING' || intent === 'CREATED');
 }
 
 export function spanOf(record: AnyRecord): RecordSpan | undefined {
   if (record.valueType === 'PROCESS_INSTANCE') return elementSpan(record) ?? callSpan(record);
   if (record.valueType === 'JOB') return jobSpan(record);
-  return record.valueType === 'INCIDENT' ? incidentSpan(record) : undefined;
+  return record.valueType === 'INCIDENT' ? incidentSpan(record) : requestSpan(record);
+}
+
+/**
+ * Returns a span that links an instance to the request that has started it or sent it a message. The root span cannot have that
+ * link, because it is built from the instance's last record.
+ */
+function requestSpan({ valueType, intent, value }: AnyRecord): RecordSpan | undefined {
+  const isStart = valueType === 'PROCESS_INSTANCE_CREATION' && intent === 'CREATED';
+  const isMessage =
+    (valueType === 'MESSAGE_SUBSCRIPTION' || valueType === 'MESSAGE_START_EVENT_SUBSCRIPTION') &&
+    intent === 'CORRELATED';
+  if (!isStart && !isMessage) return undefined;
+  const link = remoteSpanOf(value.traceparent);
+  if (link === undefined) return undefined;
+  const { processInstanceKey, bpmnProcessId, tenantId } = value;
+  return {
+    name: 'messageName' in value ? `message ${value.messageName}` : `start ${bpmnProcessId}`,
+    processInstanceKey,
+    parentKey: 'elementInstanceKey' in value ? value.elementInstanceKey : processInstanceKey,
+    attributes: {
+      'bpmn.process.id': bpmnProcessId,
+      'bpmn.process_instance.key': keyToText(processInstanceKey),
+      'bpmn.tenant.id': tenantId,
+    },
+    link,
+  };
 }
 
 function elementSpan({ key, intent, value }: RecordOf<'PROCESS_INSTANCE'>): RecordSpan | undefined {

@@ -8,6 +8,7 @@ import {
   noSubscriptionReason,
   perResource,
 } from '@grevy/protocol';
+import { storedTraceparent } from '../caller-span.js';
 import type { UnaryCommand } from '../command.js';
 import { notFound, RejectionError } from '../errors.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
@@ -21,6 +22,8 @@ export interface CorrelateMessage {
   readonly tenantId: string;
   readonly businessId?: string | undefined;
   readonly inbound?: InboundEventValue | undefined;
+  /** The process whose instance has to receive the message. By default any process may. */
+  readonly replyingProcessId?: string;
   /** Set if the message is the call of an MCP tool, which starts only its own process definition. */
   readonly tool?: { readonly toolName: string; readonly processDefinitionKey: Key };
 }
@@ -46,6 +49,8 @@ export const correlateMessage: UnaryCommand<CorrelateMessage, MessageCorrelation
       tenantId,
       businessId,
       inbound,
+      replyingProcessId: request.replyingProcessId ?? '',
+      traceparent: storedTraceparent(caller, services),
       ...tool,
     });
     const partitionId = await commands.partitionOfMessage(correlationKey, caller);

@@ -15,6 +15,7 @@ import {
 } from '@grevy/protocol';
 import { markRepetition } from '@grevy/protocol/idempotency-header';
 import { tokenTimeLeftMs, unlessRevoked } from '../auth/open-calls.js';
+import { storedTraceparent } from '../caller-span.js';
 import type { Referenced, UnaryCommand } from '../command.js';
 import { rejected } from '../errors.js';
 import { definitionKeyOf, type GivenKey, givenKeyText } from '../given-key.js';
@@ -52,7 +53,8 @@ export const createProcessInstance: UnaryCommand<
   ValueOf<'PROCESS_INSTANCE_CREATION'>
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants, settings }) => {
+  execute: async (request, caller, services) => {
+    const { commands, tenants, settings } = services;
     const { bpmnProcessId, businessId } = request;
     const tenantId = tenants.ofRequest('CreateProcessInstance', request.tenantId, caller.access);
     const scopedKey = scopedKeyOf(caller, tenantId);
@@ -65,7 +67,15 @@ export const createProcessInstance: UnaryCommand<
     });
     if (overload !== undefined) throw overload;
     const variables = parseNewVariables(request.variables, caller.access, settings);
-    const creation = creationOf('CREATE', request, variables, [], tenantId, scopedKey);
+    const creation = creationOf(
+      'CREATE',
+      request,
+      variables,
+      [],
+      tenantId,
+      scopedKey,
+      storedTraceparent(caller, services),
+    );
     const { key, value } = await commands.create('PROCESS_INSTANCE_CREATION', creation, caller);
     if (scopedKey === undefined) return value;
     // Detect a repeated request with the same idempotency key. The engine writes no event for such a request, so the key of its
@@ -82,7 +92,8 @@ export const createProcessInstanceWithResult: UnaryCommand<
   ValueOf<'PROCESS_INSTANCE_RESULT'>
 > = {
   permission: perResource('PROCESS_DEFINITION.CREATE_PROCESS_INSTANCE'),
-  execute: async (request, caller, { commands, tenants, settings, runtime }) => {
+  execute: async (request, caller, services) => {
+    const { commands, tenants, settings, runtime } = services;
     const { fetchVariables, requestTimeoutMs: requestedMs } = request;
     const tenantId = tenants.ofRequest('CreateProcessInstanceWithResult', request.tenantId, caller.access);
     const scopedKey = scopedKeyOf(caller, tenantId);
@@ -94,6 +105,7 @@ export const createProcessInstanceWithResult: UnaryCommand<
       fetchVariables,
       tenantId,
       scopedKey,
+      storedTraceparent(caller, services),
     );
     // Wait for the result only while the caller's token is valid, but at least for the normal request timeout. Timing out sooner
     // would be harmful: without an idempotency key, a retry could start a second instance.
@@ -122,6 +134,7 @@ function creationOf(
   fetchVariables: readonly string[],
   tenantId: string,
   scopedKey: ScopedKey | undefined,
+  traceparent: string,
 ): RecordCommand<'PROCESS_INSTANCE_CREATION'> {
   const { bpmnProcessId, version, startInstructions, operationReference } = request;
   const processDefinitionKey = definitionKeyOf(request.processDefinitionKey, bpmnProcessId);
@@ -147,6 +160,7 @@ function creationOf(
     fetchVariables,
     tags: request.tags,
     businessId: request.businessId,
+    traceparent,
   });
   const value =
     scopedKey === undefined

@@ -1,5 +1,6 @@
 /** Publishes a message on the partition of its correlation key. */
 import { type InboundEventValue, type Key, NO_INBOUND_EVENT, perResource } from '@grevy/protocol';
+import { storedTraceparent } from '../caller-span.js';
 import type { UnaryCommand } from '../command.js';
 import { saturatedDurationMs } from '../durations.js';
 import { warnOfIgnoredKey } from '../idempotency-keys.js';
@@ -38,6 +39,7 @@ export const publishMessage: UnaryCommand<PublishMessage, { readonly key: Key; r
         tenantId,
         businessId,
         inbound,
+        traceparent: storedTraceparent(caller, services),
       });
       const partitionId = await commands.partitionOfMessage(correlationKey, caller);
       const { key } = await commands.sendTo(partitionId, command, caller);

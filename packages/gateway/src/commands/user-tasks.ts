@@ -49,6 +49,8 @@ export interface CompleteUserTask extends UserTaskRequest {
    * kept (ADR 139).
    */
   readonly keptValues?: string | undefined;
+  /** Whether the engine rejects variables that the task's form could not have submitted. */
+  readonly checkForm?: boolean | undefined;
   /** A JSON object with the digest of each variable's unmasked value. The engine rejects the completion if one differs. */
   readonly digests?: string | undefined;
 }
@@ -129,11 +131,15 @@ export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTas
 
 export const completeUserTask = userTaskCommand((request: CompleteUserTask, { access }, settings) => {
   const keptValues = parseVariables(request.keptValues ?? '');
-  const value =
+  const checksForm = request.checkForm ?? false;
+  const variables =
     keptValues === EMPTY_DOCUMENT
-      ? { variables: parseNewVariables(request.variables, access, settings) }
-      : { variables: parseVariables(request.variables), keptValues, maskedVariables: access.maskedVariables };
-  return { intent: 'COMPLETE', value: { ...value, expected: request.digests ?? '' } };
+      ? parseNewVariables(request.variables, access, settings)
+      : parseVariables(request.variables);
+  // The check of a form needs the masks, because it could otherwise confirm a guess of a masked value.
+  const maskedVariables = checksForm || keptValues !== EMPTY_DOCUMENT ? access.maskedVariables : [];
+  const expected = request.digests ?? '';
+  return { intent: 'COMPLETE', value: { variables, keptValues, maskedVariables, checksForm, expected } };
 });
 
 interface TaskCommand {

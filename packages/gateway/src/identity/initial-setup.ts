@@ -1,4 +1,5 @@
 /** Sends the initial identity data to partition 1, in as many commands as its size needs (spec 32 §3.2). */
+import { assignmentOfEntity } from '@grevy/identity';
 import {
   type CommandOutcome,
   type IdentityEntity,
@@ -34,8 +35,9 @@ export class InitialSetup {
     for (let rest = entities; rest.length > 0;) {
       const { entries, bytes } = firstEntries(rest, this.#maxBytes);
       const keepsToken = restoreToken !== '' && entries.length < rest.length;
+      const grantsBackend = entries.some(({ entity }) => assignmentOfEntity(entity)?.role === 'backend');
       const outcome = await this.send(
-        VALUE_TYPES.IDENTITY_SETUP.value.create({ entries, restoreToken, keepsToken }),
+        VALUE_TYPES.IDENTITY_SETUP.value.create({ entries, restoreToken, keepsToken, grantsBackend }),
       );
       if (isTooLarge(outcome) && entries.length > 1) this.#maxBytes = bytes / 2;
       else if (this.#report(outcome, entries.length === 1 ? rest[0] : undefined))

@@ -5,10 +5,9 @@ import {
   jsonString,
   type PushedJob,
   TraceIds,
+  TRACEPARENT_HEADER,
   type TracingSettings,
 } from '@grevy/protocol';
-
-const HEADER = 'traceparent';
 
 export type AddTraceContext = (job: PushedJob) => PushedJob;
 
@@ -22,8 +21,11 @@ export function traceContextAdder(settings: TracingSettings | undefined): AddTra
   return (pushed) => {
     const { key, job } = pushed;
     const headers = documentEntries(job.customHeaders);
-    if (headers.some(([name]) => name === HEADER)) return pushed;
+    if (headers.some(([name]) => name === TRACEPARENT_HEADER)) return pushed;
     const value = jsonString(ids.traceparent(job.processInstanceKey, key));
-    return { ...pushed, job: { ...job, customHeaders: documentFromEntries([...headers, [HEADER, value]]) } };
+    return {
+      ...pushed,
+      job: { ...job, customHeaders: documentFromEntries([...headers, [TRACEPARENT_HEADER, value]]) },
+    };
   };
 }

@@ -11,6 +11,7 @@ import {
   STORED_ONLY_SINCE_1_2,
   STORED_ONLY_SINCE_1_6,
   STORED_ONLY_SINCE_2_0,
+  STORED_ONLY_SINCE_2_1,
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
 import {
@@ -114,6 +115,8 @@ export const identitySetup = object((field) => ({
   grantsSupport: field.boolean(false, STORED_ONLY_SINCE_1_6),
   /** Whether the restore token stays unused, because a further APPLY command with more of the initial data needs it. */
   keepsToken: field.boolean(false, STORED_ONLY_SINCE_2_0),
+  /** Whether the APPLY command grants the role `backend`. The flag keeps the command from a leader that does not know that role. */
+  grantsBackend: field.boolean(false, STORED_ONLY_SINCE_2_1),
 }));
 export type IdentitySetupValue = Infer<typeof identitySetup>;
 

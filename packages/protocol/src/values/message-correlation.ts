@@ -5,8 +5,14 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { SINCE_8_10, STORED_ONLY_SINCE_8_9, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
+import {
+  SINCE_8_10,
+  STORED_ONLY_SINCE_2_1,
+  STORED_ONLY_SINCE_8_9,
+  STORED_ONLY_SINCE_8_10,
+} from '../schema/since.js';
 import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
+import { traceparentField } from './traceparent.js';
 
 export const messageCorrelation = object((field) => ({
   name: field.identifier(),
@@ -29,6 +35,9 @@ export const messageCorrelation = object((field) => ({
   toolName: field.identifier('', STORED_ONLY_SINCE_8_10),
   processDefinitionKey: field.key(NO_KEY, STORED_ONLY_SINCE_8_10),
   inbound: field.object(inboundEvent, NO_INBOUND_EVENT, STORED_ONLY_SINCE_8_10),
+  /** If set, the client waits for an instance of this process. Without one, the message is delivered to no process (ADR 370). */
+  replyingProcessId: field.identifier('', STORED_ONLY_SINCE_2_1),
+  traceparent: traceparentField(field),
 }));
 export type MessageCorrelationValue = Infer<typeof messageCorrelation>;
 

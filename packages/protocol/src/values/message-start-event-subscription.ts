@@ -5,6 +5,7 @@ import { NO_KEY } from '../key.js';
 import { event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_10 } from '../schema/since.js';
+import { traceparentField } from './traceparent.js';
 
 export const messageStartEventSubscription = object((field) => ({
   processDefinitionKey: field.key(NO_KEY),
@@ -19,6 +20,7 @@ export const messageStartEventSubscription = object((field) => ({
   tenantId: field.identifier(DEFAULT_TENANT_ID),
   /** In CORRELATED, the business ID of the message, which the created instance also gets. */
   businessId: field.identifier('', SINCE_8_10),
+  traceparent: traceparentField(field),
 }));
 
 export const messageStartEventSubscriptionIntents = {

@@ -12,6 +12,7 @@ import {
   STORED_ONLY_SINCE_HARDENING,
 } from '../schema/since.js';
 import { formerProcess } from './process-instance-migration.js';
+import { traceparentField } from './traceparent.js';
 
 export const messageSubscription = object((field) => ({
   processInstanceKey: field.key(),
@@ -37,6 +38,7 @@ export const messageSubscription = object((field) => ({
   offeredTo: field.identifier('', STORED_ONLY_SINCE_8_10),
   /** The processes that the instance had been migrated away from when the subscription was opened. */
   formerProcesses: field.listOf(formerProcess, STORED_ONLY_SINCE_1_5),
+  traceparent: traceparentField(field),
 }));
 export type MessageSubscriptionValue = Infer<typeof messageSubscription>;
 

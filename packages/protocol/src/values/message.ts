@@ -12,6 +12,7 @@ import {
   STORED_ONLY_SINCE_8_10,
 } from '../schema/since.js';
 import { inboundEvent, NO_INBOUND_EVENT } from './inbound-event.js';
+import { traceparentField } from './traceparent.js';
 
 export const message = object((field) => ({
   name: field.identifier(),
@@ -35,6 +36,7 @@ export const message = object((field) => ({
   publishedBy: field.identifier('', STORED_ONLY_SINCE_1_1),
   /** The element instance that has published the message, if it waits for the delivery (ADR 106). */
   senderKey: field.key(NO_KEY, STORED_ONLY_SINCE_2_1),
+  traceparent: traceparentField(field),
 }));
 export type MessageValue = Infer<typeof message>;
 

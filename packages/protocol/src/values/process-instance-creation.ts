@@ -7,6 +7,7 @@ import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
 import { SINCE_8_9, STORED_ONLY, STORED_ONLY_SINCE_1_6, STORED_ONLY_SINCE_8_10 } from '../schema/since.js';
 import { NO_RESTART, restartInstruction } from './process-instance-restart.js';
+import { traceparentField } from './traceparent.js';
 
 /** An element to start at. */
 export const processInstanceCreationStartInstruction = object((field) => ({
@@ -50,6 +51,7 @@ export const processInstanceCreation = object((field) => ({
   requestHash: field.string('', STORED_ONLY_SINCE_1_6),
   /** Describes the ended instance that the new instance restarts. It is only set in commands. */
   restart: field.object(restartInstruction, NO_RESTART, STORED_ONLY_SINCE_1_6),
+  traceparent: traceparentField(field),
 }));
 export type ProcessInstanceCreationValue = Infer<typeof processInstanceCreation>;
 

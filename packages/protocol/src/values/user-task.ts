@@ -5,7 +5,7 @@ import { NO_KEY } from '../key.js';
 import type { Infer } from '../schema/description.js';
 import { command, event } from '../schema/intents.js';
 import { object } from '../schema/object.js';
-import { STORED_ONLY_SINCE_1_2 } from '../schema/since.js';
+import { STORED_ONLY_SINCE_1_2, STORED_ONLY_SINCE_2_1 } from '../schema/since.js';
 import { expectedFields } from './expected-fields.js';
 
 export const USER_TASK_PRIORITY = { min: 0, default: 50, max: 100 } as const;
@@ -81,6 +81,8 @@ export const userTask = object((field) => ({
   keptValues: field.document(EMPTY_DOCUMENT, STORED_ONLY_SINCE_1_2),
   maskedVariables: field.identifiers(STORED_ONLY_SINCE_1_2),
   expected: expectedFields(field),
+  /** Whether a COMPLETE command is checked against the task's form, whatever its sender's role is. */
+  checksForm: field.boolean(false, STORED_ONLY_SINCE_2_1),
 }));
 export type UserTaskValue = Infer<typeof userTask>;
 

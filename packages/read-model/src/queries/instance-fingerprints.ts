@@ -23,7 +23,7 @@ export const INSTANCE_FINGERPRINTS: QueryDefinition<InstanceFingerprintsQuery, r
 const FINGERPRINTS = `
   SELECT json_group_array(concat_ws(' ', i.state, i.incidents, i.definition, iif(i.key IN ${SUSPENDED_KEYS}, 'suspended', NULL),
     (SELECT max(n.key) FROM incidents n INDEXED BY incidentsByInstance WHERE n.instance = i.key),
-    (SELECT max(e.key) FROM elementInstances e INDEXED BY elementInstancesByScope WHERE e.instance = i.key),
+    (SELECT concat_ws(' ', max(e.key), sum(e.state)) FROM elementInstances e INDEXED BY elementInstancesByScope WHERE e.instance = i.key),
     (SELECT max(called.key) FROM processInstances called WHERE called.parent = i.key),
     (SELECT group_concat(concat_ws(' ', t.state, t.assignee, t.candidateUsers, t.candidateGroups))
       FROM userTasks t INDEXED BY userTasksByInstance WHERE t.instance = i.key AND t.endedMs IS NULL))) AS list

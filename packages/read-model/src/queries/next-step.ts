@@ -2,36 +2,41 @@
  * The query for the next step of a process instance: the point at which it or one of its called instances is waiting (ADR 316).
  * The result has only what the caller may read.
  */
-import type { NextStep, NextStepRequest, RowOf, UserTask, WaitState, WholeVariable } from '@grevy/api';
+import type { NextStep, NextStepRequest, UserTask, WholeVariable } from '@grevy/api';
 import {
   type Access,
   BPMN_ELEMENT_TYPES,
   isPermittedAnywhere,
-  type Key,
-  partitionOfKey,
   type Permission,
   withAllPermissions,
 } from '@grevy/protocol';
 import { ENTITIES } from '../entities/entities.js';
 import type { ProcessInstanceRow } from '../entities/process-instances/row.js';
-import { SUSPENDED_KEYS } from '../entities/process-instances/suspension.js';
-import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { effectiveIn } from '../entities/variables/fields.js';
 import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_ITEMS_OF_STEP } from '../limits.js';
 import type { Masking } from '../masking/masking.js';
 import type { EntityKind } from '../query.js';
 import { resultCounter } from '../result-size.js';
-import { matchingCondition } from '../search/matching.js';
 import { narrowedToProcessesWith } from '../search/permissions.js';
-import { rowsIn, textOfRows } from '../search/rows.js';
 import { find } from '../search/search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ACTIVE, COMPLETED, type UnknownOutcome } from '../storage/states.js';
-import { fingerprintsOf } from './instance-fingerprints.js';
+import {
+  INCIDENTS,
+  isBehind,
+  keysOf,
+  OPEN_TASKS,
+  type Pending,
+  pendingOn,
+  readableRows,
+  runningKeysOf,
+  TASKS,
+  TREE,
+  waitStatesOf,
+} from './instance-tree.js';
 import { maskEachEntry, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf, keyTextOf } from './result-rows.js';
-import { waitingReasons } from './waiting-reasons.js';
 
 export interface NextStepQuery {
   readonly request: NextStepRequest;
@@ -44,11 +49,7 @@ export type NextStepResult =
   | { readonly kind: 'behind' | 'unknown' }
   /** The caller lacks a permission. That is READ_PROCESS_INSTANCE, unless `missing` names another. */
   | { readonly kind: 'forbidden'; readonly missing?: Permission }
-  /**
-   * The instance has not reached its next step yet. `fingerprints` has an entry for it and each running called instance. The
-   * caller may not be allowed to read all of them, so this must not be sent to the client.
-   */
-  | { readonly kind: 'pending'; readonly fingerprints: Readonly<Record<string, string>> }
+  | Pending
   | {
       readonly kind: 'step';
       readonly step: Omit<NextStep, 'variables'>;
@@ -68,15 +69,6 @@ export const NEXT_STEP: QueryDefinition<NextStepQuery, NextStepResult> = {
 
 const READ_TASKS = 'PROCESS_DEFINITION.READ_USER_TASK';
 
-const TREE = `WITH RECURSIVE tree (key) AS (
-  VALUES (?) UNION ALL SELECT i.key FROM tree CROSS JOIN processInstances i ON i.parent = tree.key)`;
-const RUNNING = `${TREE} SELECT key FROM tree CROSS JOIN processInstances USING (key) WHERE state = ${ACTIVE}`;
-const TASKS = `${TREE} SELECT t.key FROM tree CROSS JOIN userTasks t INDEXED BY userTasksByInstance ON t.instance = tree.key`;
-/** Selects the tasks that can be completed, which excludes tasks whose listeners are running or whose instance is suspended. */
-const OPEN_TASKS = `${TASKS} WHERE t.state = ${USER_TASK_STATES.indexOf('CREATED')} AND t.key != ?
-  AND t.instance NOT IN ${SUSPENDED_KEYS}`;
-const INCIDENTS = `${TREE} SELECT n.key FROM tree
-  CROSS JOIN incidents n INDEXED BY incidentsByInstance ON n.instance = tree.key WHERE n.state = ${ACTIVE}`;
 const ELEMENTS = `${TREE} SELECT e.key FROM tree
   CROSS JOIN elementInstances e INDEXED BY elementInstancesByScope ON e.instance = tree.key WHERE e.key > ?`;
 const IS_NAMED =
@@ -113,8 +105,7 @@ function nextStep(
 ): NextStepResult {
   const { processInstanceKey, elementIds, onlyNamed = false, afterKey = '', fetchVariables } = request;
   const key = keyOf(processInstanceKey);
-  const progress = database.prepare<{ position: number }>('SELECT position FROM partitions WHERE id = ?');
-  if ((progress.get(partitionOfKey(key as Key))?.position ?? 0) < minPosition) return { kind: 'behind' };
+  if (isBehind(database, key, minPosition)) return { kind: 'behind' };
   const instance = database.prepare<InstanceRow>(INSTANCE).get(key);
   if (instance === undefined || !isVisible(database, processInstanceKey, withAllPermissions(access)))
     return { kind: 'unknown' };
@@ -157,20 +148,9 @@ function nextStep(
   else if (incidents.length > 0 || (knowsState && !onlyNamed && instance.incidents > 0)) status = 'INCIDENT';
   else if (elements.length > 0) status = 'ELEMENT';
 
-  const waiting = status === 'TIMEOUT' ? keysOf(database, RUNNING, [key]) : [];
-  const waitingInstanceKeys = waiting.map((each) => keyTextOf(each));
-  if (status === 'TIMEOUT' && !hasTimedOut) {
-    const texts = fingerprintsOf(database, waiting);
-    return {
-      kind: 'pending',
-      fingerprints: Object.fromEntries(waitingInstanceKeys.map((each, index) => [each, texts[index] ?? ''])),
-    };
-  }
-  let waitingFor: readonly WaitState[] = [];
-  for (const each of waitingInstanceKeys) {
-    if (waitingFor.length > MAX_ITEMS_OF_STEP) break;
-    waitingFor = waitingFor.concat(waitingReasons(database, { processInstanceKey: each }, access));
-  }
+  if (status === 'TIMEOUT' && !hasTimedOut) return pendingOn(database, key);
+  const waitingInstanceKeys = status === 'TIMEOUT' ? runningKeysOf(database, key) : [];
+  const waitingFor = waitStatesOf(database, waitingInstanceKeys, access);
   const step = {
     status,
     userTasks: userTasks.slice(0, MAX_ITEMS_OF_STEP),
@@ -218,29 +198,6 @@ function scopesOf(
 function endOf({ state, isOutcomeUnknown }: InstanceRow): NextStep['status'] {
   if (isOutcomeUnknown === 1) return 'ENDED';
   return state === COMPLETED ? 'COMPLETED' : 'TERMINATED';
-}
-
-function keysOf(database: Database, sql: string, parameters: readonly SqlValue[]): readonly number[] {
-  return database
-    .prepare<{ key: number }>(sql)
-    .all(...parameters)
-    .map(({ key }) => key);
-}
-
-/** Returns the rows among `candidates` that the caller may read, oldest first. */
-function readableRows<Kind extends EntityKind>(
-  database: Database,
-  kind: Kind,
-  candidates: string,
-  parameters: readonly SqlValue[],
-  access: Access,
-): readonly RowOf<Kind>[] {
-  const entity = ENTITIES[kind];
-  const readable = matchingCondition(database, entity, { kind: 'all', filters: [] }, access);
-  const sql = `SELECT key FROM ${entity.table} NOT INDEXED WHERE key IN (${candidates}) AND ${readable.sql}
-    ORDER BY key LIMIT ${MAX_ITEMS_OF_STEP + 1}`;
-  const keys = keysOf(database, sql, [...parameters, ...readable.parameters]);
-  return rowsIn(textOfRows(database, entity, entity.fields, keys), entity.fields) as readonly RowOf<Kind>[];
 }
 
 function variablesIn(

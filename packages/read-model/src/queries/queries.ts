@@ -14,6 +14,7 @@ import { BUSIEST_ROOT_INSTANCES } from './busiest-instances.js';
 import { MESSAGE_OVERVIEW } from './messages/message-overview.js';
 import { NEAR_MISS_CANDIDATES } from './messages/near-miss-candidates.js';
 import { CALL_HIERARCHY } from './call-hierarchy.js';
+import { CASE } from './case.js';
 import { CASES } from './cases/cases.js';
 import { AUDIT_GROUPS } from './audit-groups.js';
 import { COMMAND_DATE, COMMAND_LOG } from './command-log.js';
@@ -52,6 +53,7 @@ import { ELEMENT_TIMES } from './performance/element-times.js';
 import { PROCESS_PATHS } from './performance/process-paths.js';
 import { PROCESS_TREND } from './performance/process-trend.js';
 import { SLOWEST_INSTANCES_OF_PROCESS } from './performance/slowest-instances.js';
+import { REPLY } from './replies/reply.js';
 import { REQUESTS } from './requests.js';
 import { RESTART_LINKS } from './restarts/restart-links.js';
 import { RESTART_SOURCE } from './restarts/restart-source.js';
@@ -77,6 +79,7 @@ import { WAITING_REASONS } from './waiting-reasons.js';
 const DEFINITIONS = {
   'audit-groups': AUDIT_GROUPS,
   'call-hierarchy': CALL_HIERARCHY,
+  case: CASE,
   cases: CASES,
   'command-date': COMMAND_DATE,
   'command-log': COMMAND_LOG,
@@ -114,6 +117,7 @@ const DEFINITIONS = {
   'next-step': NEXT_STEP,
   'process-paths': PROCESS_PATHS,
   'process-trend': PROCESS_TREND,
+  reply: REPLY,
   requests: REQUESTS,
   'sequence-flows': SEQUENCE_FLOWS,
   'slowest-instances': SLOWEST_INSTANCES_OF_PROCESS,

@@ -14,7 +14,12 @@ export interface VariableChangesQuery {
   readonly limit: number;
 }
 
-const CHANGE = 'value, isTruncated, changedMs, since, actor, job';
+const CHANGE = 'value, isTruncated, changedMs, since, actor, job, writer';
+
+interface ChangeRow extends Omit<FormerValueRow, 'variable'>, ActorColumns {
+  readonly jobType: string | null;
+  readonly jobInstance: number | null;
+}
 
 export const VARIABLE_CHANGES: QueryDefinition<VariableChangesQuery, readonly VariableChange[]> = {
   permission: READ_INSTANCES,
@@ -42,23 +47,25 @@ export function variableChanges(
   // caller then needs the permission to read that instance too.
   const isReadable = (instance: number | null): boolean =>
     instance === variable.instance || (instance !== null && isVisible(database, keyTextOf(instance), access));
+  return changeRowsOf(database, key, limit).map((row) => ({
+    value: row.value,
+    isTruncated: row.isTruncated === 1,
+    date: dateOf(row.changedMs),
+    position: row.since,
+    changedBy: actorOf(row),
+    jobKey: keyTextOf(row.job),
+    jobType: isReadable(row.jobInstance) ? row.jobType : null,
+  }));
+}
+
+/** Returns the latest values of a variable, newest first, without a check of the caller's access. */
+export function changeRowsOf(database: Database, key: number, limit: number): readonly ChangeRow[] {
   return database
-    .prepare<
-      Omit<FormerValueRow, 'variable'> & ActorColumns & { jobType: string | null; jobInstance: number | null }
-    >(
+    .prepare<ChangeRow>(
       `SELECT changes.*, n.name AS jobType, jobs.instance AS jobInstance, ${ACTOR_COLUMNS} FROM (
          SELECT ${CHANGE} FROM variables WHERE key = ? UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
          ORDER BY since DESC LIMIT ?) changes
        ${JOIN_ACTOR} LEFT JOIN jobs ON jobs.key = changes.job LEFT JOIN names n ON n.id = jobs.type ORDER BY since DESC`,
     )
-    .all(key, key, limit)
-    .map((row) => ({
-      value: row.value,
-      isTruncated: row.isTruncated === 1,
-      date: dateOf(row.changedMs),
-      position: row.since,
-      changedBy: actorOf(row),
-      jobKey: keyTextOf(row.job),
-      jobType: isReadable(row.jobInstance) ? row.jobType : null,
-    }));
+    .all(key, key, limit);
 }

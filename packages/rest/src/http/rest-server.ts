@@ -23,7 +23,7 @@ import {
 } from '@grevy/gateway';
 import { IDEMPOTENCY_HEADER } from '@grevy/protocol/idempotency-header';
 import { INSTALLATION_HEADER } from '@grevy/protocol/restored-copy';
-import { type Access, ownerOf } from '@grevy/protocol';
+import { type Access, ownerOf, TRACEPARENT_HEADER } from '@grevy/protocol';
 import { type IncomingRequest, listen, serveRequests } from '@grevy/runtime';
 import { FairBudget, type Reservation } from '@grevy/runtime/memory';
 import { EventsResponse } from '../response.js';
@@ -285,6 +285,7 @@ export class RestServer {
         heard,
         reached,
         idempotencyHeader: request.headers[IDEMPOTENCY_HEADER]?.toString(),
+        traceparentHeader: request.headers[TRACEPARENT_HEADER]?.toString(),
         serverUrl: () => address.baseUrl,
         tokenCookies: (token) => tokenCookies(token, request.headers, address),
         isFromThisMachine: () => isFromThisMachine(request, this.settings, this.#proxies),

@@ -41,6 +41,7 @@ import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { CORRECTION_OPERATIONS } from './grevy/correction.js';
 import { ROW_SKIP_OPERATIONS } from './grevy/row-skip.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
+import { CASE_OPERATIONS } from './grevy/cases.js';
 import { NEXT_STEP_OPERATION } from './grevy/next-step.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { SCHEDULE_OPERATIONS } from './grevy/schedules.js';
@@ -111,6 +112,7 @@ const SINGLE: readonly Operation[] = [
   ...REQUEST_OPERATIONS,
   ...SCHEDULE_OPERATIONS,
   NEXT_STEP_OPERATION,
+  ...CASE_OPERATIONS,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   ...CORRECTION_OPERATIONS,

@@ -22,8 +22,8 @@ import {
   unassignUserTask,
   updateUserTask,
 } from '@grevy/gateway/commands/user-tasks';
-import { type Filter, formValueMask } from '@grevy/read-model';
-import { permittedIds, withAllPermissions } from '@grevy/protocol';
+import { type Filter, formOfTask, formValueMask } from '@grevy/read-model';
+import { permittedIds } from '@grevy/protocol';
 import { errorMessageOf } from '@grevy/protocol/error-reason';
 import { NO_CONTENT, ok } from '../response.js';
 import type { Call } from '../call.js';
@@ -98,7 +98,8 @@ export const USER_TASK_OPERATIONS = [
     permission: READS_USER_TASKS,
     response: ok(formResult),
     handle: async ({ path: { userTaskKey } }, call) => {
-      const form = await formOfTask(userTaskKey, call);
+      const task = await entity('user-tasks', userTaskKey, call);
+      const form = await formOfTask(await call.readModel(), task, call.access);
       return form === undefined ? undefined : formOf(form);
     },
   }),
@@ -144,19 +145,6 @@ async function readableAuditEntries(userTaskKey: string, call: Call): Promise<re
     return [isIn('processDefinitionId', processIds)];
   await entity('user-tasks', userTaskKey, call);
   return [];
-}
-
-async function formOfTask(userTaskKey: string, call: Call) {
-  const { formKey, externalFormReference, processDefinitionKey } = await entity(
-    'user-tasks',
-    userTaskKey,
-    call,
-  );
-  const readModel = await call.readModel();
-  const access = withAllPermissions(call.access);
-  if (formKey !== null) return readModel.ask('definition-resource', { kind: 'forms', key: formKey }, access);
-  if (externalFormReference === null) return undefined;
-  return readModel.ask('embedded-form', { processDefinitionKey, reference: externalFormReference }, access);
 }
 
 /**

@@ -48,9 +48,12 @@ function permittedFor({ permission, path }: Pick<Operation, 'permission' | 'path
     const grants = permission.perResource.map((each) => [each, IDS[each.split('.')[0]] ?? ['*']]);
     // Sent messages belong to no process, so the overview shows them only with a permission of their own.
     if (path === '/grevy/messages/search') grants.push(['MESSAGE.READ', ['*']]);
-    // The events of a connector tell about instances, and a restart reads its source.
-    if (path === '/grevy/connectors' || path?.includes('/restart'))
+    // The events of a connector tell about instances, a restart reads its source, and a reply has variables.
+    if (path === '/grevy/connectors' || /\/restart|\/request-reply/.test(path))
       grants.push(['PROCESS_DEFINITION.READ_PROCESS_INSTANCE', IDS.PROCESS_DEFINITION]);
+    // A case lists its tasks only for those who may read them.
+    if (path === '/grevy/cases/lookup')
+      grants.push(['PROCESS_DEFINITION.READ_USER_TASK', IDS.PROCESS_DEFINITION]);
     return caller('permitted', Object.fromEntries(grants));
   }
   const [first] = [permission].flat();

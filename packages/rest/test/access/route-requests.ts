@@ -69,6 +69,7 @@ export const NEUTRAL: Known = {
   variableNames: ['iban', 'account'],
   documentId: 'any',
   worker: 'any',
+  ...{ messageKey: '1', messageVariables: [], fetchVariables: ['iban', 'receipt'] },
   documentIds: ['any'],
   businessId: 'any',
   references: 'camunda.secrets.any',
@@ -93,6 +94,8 @@ const ONLY_WHERE_REQUIRED = [
   'endTime',
   'dueDate',
   'businessId',
+  'fetchVariables',
+  'messageKey',
 ];
 
 /** The schema of a route's body, and a function that follows the references in it. */
@@ -132,7 +135,9 @@ export function requestsFor(operation: Operation, tenantValues: Known): readonly
 
   const bodiesOf = (shape: Shape): readonly Body[] => {
     if (shape.oneOf) return shape.oneOf.map(resolved).flatMap(bodiesOf);
-    const plain = objectOf(shape, operation.path.endsWith('/next-step') ? ['requestTimeout'] : []);
+    const isWait = /\/next-step$|reply$/.test(operation.path);
+    const isLookup = operation.path === '/grevy/cases/lookup';
+    const plain = objectOf(shape, isWait ? ['requestTimeout'] : isLookup ? ['processInstanceKey'] : []);
     const full = objectOf(shape, Object.keys(shape.properties ?? {}).filter(isWanted));
     const filter = resolved(shape.properties?.filter ?? {});
     const filtered = Object.keys(filter.properties ?? {})

@@ -172,7 +172,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
   });
   await activate('ship');
   await found('message-subscriptions', { messageName: 'paid' });
-  await ask('POST', '/messages/correlation', {
+  const { messageKey } = await ask('POST', '/messages/correlation', {
     name: 'paid',
     correlationKey: secret,
     tenantId,
@@ -231,6 +231,7 @@ export async function plant(server: { restAddress: string }, { tenantId, marker,
     ...sameFor(`${marker}-pay`, 'elementId', 'sourceElementId', 'targetElementId'),
     ...sameFor('order', 'processDefinitionId', 'bpmnProcessId'),
     ...sameFor('shipped', 'name', 'signalName'),
+    messageKey,
     type: 'idle',
     jobType: 'pay',
     decisionDefinitionId: 'letter',

@@ -10,6 +10,8 @@ import type {
 } from '@grevy/rest';
 import type { WorkerSurvey } from '../cluster/worker-survey.js';
 import { stepAwaiter } from '../next-step/await-step.js';
+import { caseReaderOf } from '../next-step/case-reader.js';
+import { InstanceWaits } from '../next-step/instance-waits.js';
 import { listProblems } from '../problems/list-problems.js';
 import { gatewayResourceHistory } from '../read-model/resource-history.js';
 import { userTaskSearch } from '../read-model/user-task-search.js';
@@ -28,11 +30,17 @@ export function gatewayOptionsOf(
   { bus, readModel, state }: RunningBackend,
   runtime?: Runtime,
 ): Pick<RunningBackend, 'bus'> &
-  Pick<GatewayCoreOptions, 'resourceHistory' | 'searchUserTasks' | 'awaitStep'> {
+  Pick<GatewayCoreOptions, 'resourceHistory' | 'searchUserTasks' | 'awaitStep' | 'caseReader'> {
+  const waits = readModel && new InstanceWaits(readModel, bus, (id) => state.partitions(true, id), runtime);
+  const logEnds = async () => ({
+    partitions: await state.partitions(true),
+    partitionCount: bus.topology()?.partitionsCount ?? 1,
+  });
   return {
     bus,
-    resourceHistory: gatewayResourceHistory(readModel, bus, () => state.partitions(true), runtime),
-    awaitStep: readModel && stepAwaiter(readModel, bus, (id) => state.partitions(true, id), runtime),
+    resourceHistory: gatewayResourceHistory(readModel, logEnds, runtime),
+    awaitStep: waits && stepAwaiter(waits),
+    caseReader: waits && caseReaderOf(waits, logEnds),
     searchUserTasks: userTaskSearch(readModel, () => state.partitions(true)),
   };
 }

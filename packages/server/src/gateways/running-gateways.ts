@@ -14,6 +14,7 @@ export interface GatewaysOptions extends Pick<
   | 'resourceHistory'
   | 'searchUserTasks'
   | 'awaitStep'
+  | 'caseReader'
 > {
   readonly bus: Bus & CommandTarget;
 }

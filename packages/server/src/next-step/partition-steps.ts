@@ -1,18 +1,13 @@
 /**
- * Lets clients wait until a process instance of one partition reaches its next wait state, such as a user task (ADR 316).
+ * Lets clients wait until a process instance of one partition reaches its next step, or replies to a message (ADR 316).
  * Invariant: a response reflects every command that the partition had confirmed when the wait began, whichever gateway sent that
  * command.
  */
-import type { NextStepRequest } from '@grevy/api';
-import type { Access, Runtime } from '@grevy/protocol';
-import {
-  type LogEnds,
-  type NextStepResult,
-  type ReadModel,
-  ReadModelUnavailableError,
-} from '@grevy/read-model';
+import type { Runtime } from '@grevy/protocol';
+import { type LogEnds, type Pending, type ReadModel, ReadModelUnavailableError } from '@grevy/read-model';
 import { sleep } from '@grevy/runtime';
 import {
+  EAGER_WAIT,
   MAX_STEP_REREADS,
   STEP_REREAD_MS,
   STEP_CATCH_UP_MS,
@@ -20,6 +15,27 @@ import {
   STEP_RETRY_MS,
 } from '../limits.js';
 import { InstanceChanges } from './instance-changes.js';
+
+interface ReadResult {
+  readonly kind: string;
+  /** Whether the engine seems to be still adding to the result. */
+  readonly mayGrow?: boolean;
+}
+
+export interface InstanceWait<Result extends ReadResult> {
+  readonly processInstanceKey: string;
+  readonly requestTimeout: number;
+  /** Whether the result is expected within moments, so that each new record is worth a transaction of the read model. */
+  readonly isEager?: true;
+  readonly signal?: AbortSignal;
+  /** Runs the query. Its result is of the kind `behind` if the replica lacks `minPosition`. */
+  ask(
+    progress: { readonly minPosition: number; readonly hasTimedOut: boolean },
+    partitionId: number,
+  ): Promise<Result | Pending>;
+}
+
+const isPending = (result: ReadResult): result is Pending => result.kind === 'pending';
 
 export class PartitionSteps {
   readonly #changes: InstanceChanges;
@@ -31,6 +47,9 @@ export class PartitionSteps {
    */
   #confirmed = { position: 0, waits: 0 };
   #waits = 0;
+  /** The monotonic time until which each eager wait has new records written at once. */
+  readonly #eagerUntilMs = new Map<number, number>();
+  #isFollowing = false;
 
   /**
    * Creates the service that lets clients wait for the next step of an instance on one partition.
@@ -46,23 +65,23 @@ export class PartitionSteps {
   }
 
   /**
-   * Waits for the next step of a process instance.
+   * Repeats a query about a process instance whenever that changes, until the result is no longer pending.
    * @throws ReadModelUnavailableError if the partition cannot be read at the timeout
    */
-  async wait(request: NextStepRequest, access: Access, signal: AbortSignal): Promise<NextStepResult> {
+  async wait<Result extends ReadResult>(request: InstanceWait<Result>): Promise<Result> {
     const { runtime } = this;
+    const { signal = new AbortController().signal } = request;
     const number = (this.#waits += 1);
     const deadlineMs = runtime.monotonicMs() + request.requestTimeout;
     const timeLeftMs = () => Math.max(0, deadlineMs - runtime.monotonicMs());
     let woken = new AbortController();
     const wake = () => woken.abort(null);
-    const read = async (): Promise<NextStepResult> => {
+    const read = async (): Promise<Result | Pending> => {
       signal.throwIfAborted();
       const minPosition = await this.#catchUp(number);
       signal.throwIfAborted();
       woken = new AbortController();
-      const query = { request, minPosition, hasTimedOut: timeLeftMs() === 0 };
-      const result = await this.readModel.ask('next-step', query, access);
+      const result = await request.ask({ minPosition, hasTimedOut: timeLeftMs() === 0 }, this.partitionId);
       if (result.kind === 'behind') throw this.#unavailable('has not caught up with its log');
       return result;
     };
@@ -73,11 +92,12 @@ export class PartitionSteps {
       for (let rereads = 0; ;) {
         try {
           const result = await this.#inTurn(read);
-          if (result.kind === 'step' && result.mayGrow && timeLeftMs() > 0 && rereads++ < MAX_STEP_REREADS) {
+          if (!isPending(result)) {
+            if (result.mayGrow !== true || timeLeftMs() === 0 || rereads++ >= MAX_STEP_REREADS) return result;
             await sleep(runtime, STEP_REREAD_MS, signal);
             continue;
           }
-          if (result.kind !== 'pending') return result;
+          if (request.isEager) void this.#followLog(number);
           const known = keys;
           keys = new Set([request.processInstanceKey, ...Object.keys(result.fingerprints)]);
           for (const key of known) if (!keys.has(key)) this.#changes.unsubscribe(key, wake);
@@ -93,6 +113,29 @@ export class PartitionSteps {
       }
     } finally {
       for (const key of keys) this.#changes.unsubscribe(key, wake);
+      this.#eagerUntilMs.delete(number);
+    }
+  }
+
+  /**
+   * Asks the read model for each next record while a young eager wait is open. The read model then notifies of a change at once,
+   * instead of collecting changes for a while.
+   */
+  async #followLog(number: number): Promise<void> {
+    const { runtime, readModel, partitionId } = this;
+    this.#eagerUntilMs.getOrInsert(number, runtime.monotonicMs() + EAGER_WAIT.totalMs);
+    if (this.#isFollowing) return;
+    this.#isFollowing = true;
+    try {
+      while (this.#eagerUntilMs.values().some((untilMs) => untilMs > runtime.monotonicMs())) {
+        const position = await this.#catchUp((this.#waits += 1));
+        await readModel.reached(partitionId, position + 1, EAGER_WAIT.roundMs);
+        await sleep(runtime, EAGER_WAIT.pauseMs);
+      }
+    } catch {
+      // The waits still get the regular notifications, and each reports a failure of its own query.
+    } finally {
+      this.#isFollowing = false;
     }
   }
 

@@ -1,7 +1,4 @@
-/**
- * Implements `client.waitForNextStep` for a test engine, which has no read model. The timeout is real time, and does not move the
- * engine's clock.
- */
+/** Implements `client.waitForNextStep` for a test engine, which has no read model. */
 import type { NextStepRequest } from '@grevy/api';
 import type { StepElement, WaitForNextStepResponse } from '@grevy/client';
 import { type AwaitStep, GrpcError, StatusCode } from '@grevy/gateway';
@@ -15,23 +12,23 @@ import {
   type ProcessInstanceValue,
   type RecordOf,
 } from '@grevy/protocol';
-import { sleep, SYSTEM_RUNTIME } from '@grevy/runtime';
-import { POLL_INTERVAL_MS } from '../limits.js';
 import type { MemoryPartitions } from '../partition/memory-partitions.js';
 import { recordedUserTasks } from '../user-tasks/recorded-user-tasks.js';
+import { pollUntilTimeout } from './poll-until-timeout.js';
 import { waitingTokens } from './waiting-token.js';
 
 type Step = Omit<WaitForNextStepResponse, 'variables'>;
 
 export function stepAwaiter(partitions: MemoryPartitions): AwaitStep {
-  return async (request, access, signal) => {
-    const deadlineMs = SYSTEM_RUNTIME.monotonicMs() + request.requestTimeout;
-    for (;;) {
-      signal.throwIfAborted();
-      const found = currentStep(partitions, request, access);
-      if (found.step.status !== 'TIMEOUT' || SYSTEM_RUNTIME.monotonicMs() >= deadlineMs) return found;
-      await sleep(SYSTEM_RUNTIME, POLL_INTERVAL_MS, signal);
-    }
+  return (request, access, signal) => {
+    const read = () => currentStep(partitions, request, access);
+    return pollUntilTimeout(
+      partitions,
+      request.requestTimeout,
+      signal,
+      read,
+      ({ step }) => step.status === 'TIMEOUT',
+    );
   };
 }
 

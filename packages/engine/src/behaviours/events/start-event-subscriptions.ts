@@ -32,6 +32,7 @@ export function openStartEventSubscriptions(processing: Processing, definition: 
         variables: EMPTY_DOCUMENT,
         tenantId,
         businessId: '',
+        traceparent: '',
       });
     } else if (event.type === 'SIGNAL') {
       processing.newEvent('SIGNAL_SUBSCRIPTION', 'CREATED', {

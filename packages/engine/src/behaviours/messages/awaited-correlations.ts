@@ -17,6 +17,14 @@ export function messageWasTaken(processing: Processing, subscription: MessageSub
     endCorrelation(processing, correlation, subscription.value.processInstanceKey);
 }
 
+/** Whether the client of a correlation is told that an instance of this process has received its message. */
+export function isAwaitedProcess(
+  { replyingProcessId }: MessageCorrelationValue,
+  bpmnProcessId: string,
+): boolean {
+  return replyingProcessId === '' || replyingProcessId === bpmnProcessId;
+}
+
 /**
  * Ends the correlation if the rejected or deleted subscription was its last possible receiver.
  * @param subscription the subscription before it ended
@@ -76,7 +84,12 @@ export function endCorrelation(
 
 function correlationOf(
   { state: { messageCorrelations } }: Processing,
-  { correlating, value }: MessageSubscription,
+  { key, correlating, value }: MessageSubscription,
 ): MessageCorrelationValue | undefined {
-  return correlating && messageCorrelations.size > 0 ? messageCorrelations.get(value.messageKey) : undefined;
+  const correlation =
+    correlating && messageCorrelations.size > 0 ? messageCorrelations.get(value.messageKey) : undefined;
+  // The subscription is recognized by its key, because a migration may have changed its process since the delivery.
+  const isAwaited =
+    correlation?.replyingProcessId === '' || correlation?.subscriptionKeys.includes(key) === true;
+  return isAwaited ? correlation : undefined;
 }

@@ -19,7 +19,7 @@ export function correlate(
 ): MessageSubscription['value'] {
   const offer = offerOf(message, subscription.value.fingerprint);
   invariant(offer !== undefined, 'Expected a message to be given only to a subscription that it is for');
-  return correlateOffer(processing, subscription, messageKey, offer);
+  return correlateOffer(processing, subscription, messageKey, offer, message.traceparent);
 }
 
 function correlateOffer(
@@ -27,8 +27,9 @@ function correlateOffer(
   { key, value }: MessageSubscription,
   messageKey: Key,
   offer: Offer,
+  traceparent: string,
 ): MessageSubscription['value'] {
-  const correlating = { ...value, messageKey, ...offer };
+  const correlating = { ...value, messageKey, ...offer, traceparent };
   processing.event('MESSAGE_SUBSCRIPTION', 'CORRELATING', key, correlating);
   return correlating;
 }
@@ -73,7 +74,7 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
   awaitInstead(processing, ended, next);
   const correlating =
     message === undefined
-      ? correlateOffer(processing, next, messageKey, { variables, offeredTo })
+      ? correlateOffer(processing, next, messageKey, { variables, offeredTo }, value.traceparent)
       : correlate(processing, next, messageKey, message);
   sendToElement(processing, correlating);
 }

@@ -14,7 +14,7 @@ import { addressOf } from '../../state/buffered-message.js';
 import type { MessageStartEventSubscription } from '../../state/message-start-event-subscriptions.js';
 import type { MessageSubscription } from '../../state/message-subscriptions.js';
 import { publisherOf } from '../user-tasks/actors.js';
-import { endCorrelation, endCorrelationIfUnanswered } from './awaited-correlations.js';
+import { endCorrelation, endCorrelationIfUnanswered, isAwaitedProcess } from './awaited-correlations.js';
 import { isMessageFor, outdatedEventRejection } from './inbound-events.js';
 import { correlate, sendToElement } from './message-correlation.js';
 import { canStartNow, startByMessage } from './message-start-events.js';
@@ -58,8 +58,16 @@ export function receiversOf(processing: Processing, message: MessageValue): Rece
   return { waiting, starting };
 }
 
+/** Whether a correlation has a receiver whose instance its client can be told about. */
+export function hasAwaitedReceiver(
+  correlation: MessageCorrelationValue,
+  { waiting, starting }: Receivers,
+): boolean {
+  return [...waiting, ...starting].some(({ value }) => isAwaitedProcess(correlation, value.bpmnProcessId));
+}
+
 /**
- * Delivers a message, and returns the keys of the process instances that it started. A message without a time to live then
+ * Delivers a message, and returns the process instances that it started. A message without a time to live then
  * expires.
  */
 export function deliverMessage(
@@ -68,15 +76,15 @@ export function deliverMessage(
   message: MessageValue,
   { waiting, starting }: Receivers,
   startedBy: string = publisherOf(processing, message),
-): readonly Key[] {
+): readonly { readonly key: Key; readonly bpmnProcessId: string }[] {
   const correlating = waiting.map((subscription) => correlate(processing, subscription, messageKey, message));
-  const started = starting.flatMap(
-    (subscription) =>
-      startByMessage(processing, subscription, {
-        key: messageKey,
-        value: { ...message, publishedBy: startedBy },
-      }) ?? [],
-  );
+  const started = starting.flatMap((subscription) => {
+    const key = startByMessage(processing, subscription, {
+      key: messageKey,
+      value: { ...message, publishedBy: startedBy },
+    });
+    return key === undefined ? [] : { key, bpmnProcessId: subscription.value.bpmnProcessId };
+  });
   // The last receiver on the partition of a remote sender releases that sender, so that no receiver there gets the message too late.
   const { senderKey } = message;
   const isRemote = senderKey !== NO_KEY && partitionOfKey(senderKey) !== processing.state.partitionId;
@@ -99,11 +107,14 @@ export function deliverCorrelation(
   startedBy?: string,
 ): void {
   const { messageKey } = requested;
-  const correlation = { ...requested, subscriptionKeys: receivers.waiting.map(({ key }) => key) };
+  const awaited = receivers.waiting.filter(({ value }) => isAwaitedProcess(requested, value.bpmnProcessId));
+  const correlation = { ...requested, subscriptionKeys: awaited.map(({ key }) => key) };
   processing.event('MESSAGE_CORRELATION', 'CORRELATING', messageKey, correlation);
-  const [started] = deliverMessage(processing, messageKey, message, receivers, startedBy);
+  const started = deliverMessage(processing, messageKey, message, receivers, startedBy).find(
+    ({ bpmnProcessId }) => isAwaitedProcess(requested, bpmnProcessId),
+  );
   if (started === undefined) endCorrelationIfUnanswered(processing, messageKey);
-  else endCorrelation(processing, correlation, started);
+  else endCorrelation(processing, correlation, started.key);
 }
 
 type Subscriptions = readonly (MessageSubscription | MessageStartEventSubscription)[];

@@ -101,7 +101,7 @@ export function startInstance(
   { key: messageKey, value: message }: KeyedMessage,
   processInstanceKey: Key,
 ): Key {
-  const { correlationKey, businessId, publishedBy: startedBy } = message;
+  const { correlationKey, businessId, traceparent, publishedBy: startedBy } = message;
   const variables = offerToStart(processing, value, message)?.variables;
   invariant(variables !== undefined, 'Expected a message to start only a process that it is for');
   processing.event('MESSAGE_START_EVENT_SUBSCRIPTION', 'CORRELATED', key, {
@@ -111,6 +111,7 @@ export function startInstance(
     correlationKey,
     variables,
     businessId,
+    traceparent,
   });
   startProcess(processing, value.processDefinitionKey, processInstanceKey, value.startEventId, variables, {
     businessId,

@@ -3,7 +3,11 @@
  * 106).
  */
 import { type BusinessIdClaimValue, keyToText, type MessageValue, NO_KEY } from '@grevy/protocol';
-import { endCorrelation } from '../../behaviours/messages/awaited-correlations.js';
+import {
+  endCorrelation,
+  endCorrelationIfUnanswered,
+  isAwaitedProcess,
+} from '../../behaviours/messages/awaited-correlations.js';
 import { dropClaim } from '../../behaviours/instances/business-id-claims.js';
 import {
   canStartWithGrant,
@@ -34,7 +38,9 @@ export const grantClaim: CommandHandler<'BUSINESS_ID_CLAIM'> = {
     }
     startInstance(processing, start, { key: messageKey, value: message }, processInstanceKey);
     const correlation = state.messageCorrelations.get(messageKey);
-    if (correlation !== undefined) endCorrelation(processing, correlation, processInstanceKey);
+    if (correlation !== undefined && isAwaitedProcess(correlation, bpmnProcessId))
+      endCorrelation(processing, correlation, processInstanceKey);
+    else endCorrelationIfUnanswered(processing, messageKey);
   },
 };
 

@@ -11,9 +11,11 @@ import {
   type MessageQueueValue,
   type MessageValue,
 } from '@grevy/protocol';
+import { isAwaitedProcess } from '../../behaviours/messages/awaited-correlations.js';
 import { isMessageFor } from '../../behaviours/messages/inbound-events.js';
 import {
   deliverCorrelation,
+  hasAwaitedReceiver,
   publicationRejection,
   type Receivers,
   receiversOf,
@@ -33,7 +35,7 @@ interface Delivery {
 
 export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Delivery>({
   find(processing, { value, timestamp }) {
-    const { name, correlationKey, variables, tenantId, businessId, inbound } = value;
+    const { name, correlationKey, variables, tenantId, businessId, inbound, traceparent } = value;
     const message = VALUE_TYPES.MESSAGE.value.create({
       name,
       correlationKey,
@@ -41,6 +43,7 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
       tenantId,
       businessId,
       inbound,
+      traceparent,
       timeToLive: 0,
       deadline: timestamp,
     });
@@ -55,12 +58,18 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
     ),
   process(processing, { message, receivers }, { value }) {
     const isQueued = value.toolName === '' && mustBeQueued(processing, message);
-    if (!isQueued && receivers.waiting.length === 0 && receivers.starting.length === 0) {
-      processing.rejectAndRespond('NOT_FOUND', noReceiverReason(processing, message));
+    if (!isQueued && !hasAwaitedReceiver(value, receivers)) {
+      processing.rejectAndRespond('NOT_FOUND', noReceiverReason(processing, message, value));
       return;
     }
     const messageKey = processing.newEvent('MESSAGE', 'PUBLISHED', message);
-    const correlation = { ...value, variables: EMPTY_DOCUMENT, inbound: NO_INBOUND_EVENT, messageKey };
+    const correlation = {
+      ...value,
+      variables: EMPTY_DOCUMENT,
+      inbound: NO_INBOUND_EVENT,
+      traceparent: '',
+      messageKey,
+    };
     processing.awaitResult(messageKey, []);
     if (!isQueued) return deliverCorrelation(processing, correlation, message, receivers);
     processing.event('MESSAGE_CORRELATION', 'CORRELATING', messageKey, correlation);
@@ -104,12 +113,22 @@ function deliveryOfToolCall(
  * Explains why a message has no receiver. If a start event accepts the message, the explanation assumes that an active
  * instance already has its correlation key or business id.
  */
-function noReceiverReason(processing: Processing, message: MessageValue): string {
+function noReceiverReason(
+  processing: Processing,
+  message: MessageValue,
+  correlation: MessageCorrelationValue,
+): string {
   const { messageSubscriptions, messageStartEventSubscriptions } = processing.state;
   const locked = messageStartEventSubscriptions
     .ofMessage(message.tenantId, message.name)
-    .find(({ value }) => offerToStart(processing, value, message) !== undefined);
+    .find(
+      ({ value }) =>
+        isAwaitedProcess(correlation, value.bpmnProcessId) &&
+        offerToStart(processing, value, message) !== undefined,
+    );
   if (locked === undefined) {
+    if (correlation.replyingProcessId !== '')
+      return `${noSubscriptionReason(message)} Only process '${correlation.replyingProcessId}' can reply.`;
     const [other] = messageSubscriptions.firstWaitingOfEachProcess(addressOf(message), '', (fingerprint) =>
       isMessageFor(message, fingerprint),
     );

@@ -6,6 +6,7 @@ import { keyToText, type MessageQueueValue } from '@grevy/protocol';
 import {
   deliverCorrelation,
   deliverMessage,
+  hasAwaitedReceiver,
   type Receivers,
   receiversOf,
   requiredPermissions,
@@ -74,7 +75,10 @@ function dequeue(processing: Processing, head: MessageQueueValue, receivers: Rec
   const correlation = state.messageCorrelations.get(messageKey);
   if (correlation === undefined)
     deliverMessage(processing, messageKey, message, receivers, message.publishedBy);
-  else deliverCorrelation(processing, correlation, message, receivers, message.publishedBy);
+  else {
+    const reached = hasAwaitedReceiver(correlation, receivers) ? receivers : NOBODY;
+    deliverCorrelation(processing, correlation, message, reached, message.publishedBy);
+  }
   const next = state.messageQueues.headOf(message);
   if (next !== undefined) sendAfterBatch(processing, nextCommandOfQueue(state, next));
 }

@@ -24,7 +24,7 @@ type WithoutState =
   | `processDefinition${'Key' | 'Version'}`
   | ('key' | 'userTaskKey' | 'value' | 'bpmnProcessId' | 'elementId' | 'tenantId' | 'tags' | 'businessId')
   | ('variables' | 'changedAttributes' | 'action' | 'deniedReason' | 'keptValues' | 'maskedVariables')
-  | 'expected'
+  | ('expected' | 'checksForm')
   | ('timeout' | 'result' | 'ignoresLease' | 'secretPlaces' | 'yieldReason');
 
 type FieldRules<Row> = Readonly<Record<Exclude<keyof Row, WithoutState>, Rule>>;

@@ -1,6 +1,6 @@
 /** Checks one scope in which tokens wait at joins, and stores its deadlocks. */
 import { inflateRawSync } from 'node:zlib';
-import { deadlockedJoins, type GraphNode } from '@grevy/bpmn/document';
+import { deadlockedJoins, flowGraphOf, type GraphNode } from '@grevy/bpmn/document';
 import { BoundedMap } from '@grevy/runtime';
 import { MAX_CACHED_FLOW_GRAPHS } from '../../limits.js';
 import type { Database, Statement } from '../../storage/sqlite.js';
@@ -8,7 +8,6 @@ import { ACTIVE } from '../../storage/states.js';
 import type { ElementRow } from '../process-definitions/row.js';
 import type { ResourceRow } from '../resources/row.js';
 import { waitingTokens } from '../sequence-flows/waiting-tokens.js';
-import { flowGraphOf } from './flow-graph.js';
 
 export interface WaitingScope {
   readonly key: number;

@@ -9,6 +9,7 @@ import {
   eventDefinitionsOf,
   extensionOf,
   isBpmn,
+  processIn,
   startFormIdOf,
 } from '@grevy/bpmn/document';
 import { parseXml, type XmlElement } from '@grevy/xml';
@@ -71,12 +72,6 @@ export function propertyOfProcess(file: Uint8Array, processId: string, name: str
   const process = processIn(file, processId);
   const properties = process && extensionOf(process, 'properties');
   return properties?.children.find((each) => each.attribute('name') === name)?.attribute('value');
-}
-
-export function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
-  const parsed = parseXml(file);
-  if (!parsed.ok) return undefined;
-  return childrenOf(parsed.document.root, 'process').find((each) => each.attribute('id') === processId);
 }
 
 function elementsIn(scope: XmlElement): readonly ModelElement[] {

@@ -1,5 +1,5 @@
 /** Projects VARIABLE events, and the inputs that migrations drop. Former values are kept as long as their process instance. */
-import { JsonList, type JsonText, type Key } from '@grevy/protocol';
+import { JsonList, type JsonText, type Key, VariableWriters } from '@grevy/protocol';
 import { MAX_CHECKED_TASKS, MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { ProjectionStart, Projector } from '../../projection/projector.js';
@@ -8,7 +8,6 @@ import { WHOLE_VALUE } from '../../search/variable-value.js';
 import { noteDocumentsOfInstance } from '../document-references/projection.js';
 import { type Author, Authors, UNKNOWN_AUTHOR } from './authors.js';
 import type { StoredList } from './stored-lists.js';
-import { Writers } from './writers.js';
 
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
 
@@ -41,7 +40,7 @@ export function projectVariables(
   { position }: ProjectionStart,
 ): Projector<'VARIABLE' | 'PROCESS_INSTANCE_MIGRATION'> {
   const authors = new Authors(tables, position);
-  const writers = new Writers();
+  const writers = new VariableWriters();
   return {
     everyRecord: (record) => {
       authors.apply(record);

@@ -30,7 +30,7 @@ export interface VariableRow {
   actor: number | null;
   /** The job or the user task that delivered the value. */
   job: number | null;
-  /** The element instance that has written the value; see `writers.ts`. */
+  /** The element instance that has written the value; see `VariableWriters`. */
   writer: number | null;
 }
 

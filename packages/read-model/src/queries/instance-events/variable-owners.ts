@@ -70,7 +70,8 @@ const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, a
     SELECT * FROM own WHERE since > ?2 UNION ALL SELECT key, scope, f.since, f.changedMs, f.actor, f.job, f.writer
     FROM own CROSS JOIN formerValues f ON variable = key AND f.since > ?2) w ${JOIN_ACTOR} ORDER BY since`;
 
-const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN')} AS hasThrown FROM jobs WHERE key = ?1
+/** Selects the element instance of a job or a user task. */
+export const WORK = `SELECT elementInstance, state = ${JOB_STATES.indexOf('ERROR_THROWN')} AS hasThrown FROM jobs WHERE key = ?1
   UNION ALL SELECT elementInstance, 0 FROM userTasks WHERE key = ?1`;
 
 /**

@@ -40,6 +40,7 @@ const REPAIRS: readonly string[] = [
   'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
   'POST /grevy/jobs/retry-now',
   'POST /messages/correlation',
+  'POST /grevy/messages/request-reply',
   'POST /process-instances/incident-resolution',
   'POST /process-instances/{processInstanceKey}/incident-resolution',
   'POST /grevy/process-instances/incident-resolution/count',

@@ -198,6 +198,13 @@ export const CHANGE_RULES: Rules = {
     'POST /signals/broadcast',
     'POST /messages/correlation',
   ),
+  'POST /grevy/messages/request-reply': sufficient(
+    all(
+      createsAnywhere,
+      needs('PROCESS_DEFINITION', UPDATE),
+      needs('PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'),
+    ),
+  ),
   ...each(sufficient(createsAnywhere), 'EvaluateConditional', 'POST /conditionals/evaluation'),
 
   ...each(

@@ -106,7 +106,7 @@ export class Directory {
     const hasHere = (role: string) => this.#readyRoles.has(`${owner} ${role} ${resourceId}`);
     const has = (role: string) => [...this.#readyRoles].some((each) => each.startsWith(`${owner} ${role} `));
     const limited = [
-      ...(hasHere('requester') && !hasHere('operator') && !hasHere('starter')
+      ...(hasHere('requester') && !['operator', 'starter', 'backend'].some(hasHere)
         ? ['CREATE_PROCESS_INSTANCE']
         : []),
       ...(property === 'assignee' && has('requester') ? ['COMPLETE'] : []),

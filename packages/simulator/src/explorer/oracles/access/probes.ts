@@ -50,7 +50,14 @@ export function drawProbe(records: readonly AnyRecord[], random: () => number): 
     records.filter((each) => each.recordType === 'EVENT' && KEY_SOURCES[name]?.(each) === true),
     random,
   );
-  const withoutWaiting = operation.endsWith('/next-step') && { body: { requestTimeout: 0 } };
+  const ofReply = operation.endsWith('/reply') && {
+    messageKey: '1',
+    messageVariables: [],
+    fetchVariables: [],
+  };
+  const withoutWaiting = /\/(next-step|reply)$/.test(operation) && {
+    body: { requestTimeout: 0, ...ofReply },
+  };
   return event && { api: 'rest', operation, path: { [name]: keyToText(event.key) }, ...withoutWaiting };
 }
 

@@ -109,6 +109,8 @@ export const READ_RULES: Rules = {
   // The permission to read the instance is sufficient but not necessary. The user who started the instance, and users who may
   // read its tasks, may wait for its next step too.
   'POST /grevy/process-instances/{processInstanceKey}/next-step': sufficient(onInstance(READ)),
+  'POST /grevy/process-instances/{processInstanceKey}/reply': onInstance(READ),
+  'POST /grevy/cases/lookup': sufficient(needs('PROCESS_DEFINITION', READ)),
   'POST /grevy/requests/search': narrowed,
   'POST /grevy/people/search': narrowed,
   'GET /grevy/requests/{processInstanceKey}': onKey(
@@ -200,6 +202,7 @@ export const READ_RULES: Rules = {
     onTask('READ'),
     ...below('GET /user-tasks/{userTaskKey}', '', '/form'),
     'GET /grevy/inbox/{userTaskKey}',
+    'GET /grevy/user-tasks/{userTaskKey}/with-form',
     'POST /user-tasks/{userTaskKey}/audit-logs/search',
   ),
   'POST /grevy/people/recipients/search': updatesEveryTask,

@@ -2,11 +2,11 @@
  * Finds the element instance that wrote a variable, for example through a mapping or as a decision's result. It is the element
  * instance that the engine was running at that moment.
  */
-import type { AnyRecord, RecordOf } from '@grevy/protocol';
+import type { AnyRecord, RecordOf } from './record.js';
 
 type Completion = RecordOf<'JOB'> | RecordOf<'USER_TASK'>;
 
-export class Writers {
+export class VariableWriters {
   /** The most recent log event that shows which element instance the engine is running. */
   #last: RecordOf<'PROCESS_INSTANCE'> | RecordOf<'INCIDENT'> | Completion | undefined;
   #elementInstance = 0;

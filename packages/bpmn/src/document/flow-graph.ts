@@ -1,29 +1,40 @@
 /** The paths that tokens can take through a process. No path leaves its flow scope, so one graph serves all scopes. */
-import {
-  booleanOf,
-  childOf,
-  type GraphNode,
-  localPart,
-  SUB_PROCESSES,
-  THROW_EVENTS,
-} from '@grevy/bpmn/document';
-import type { XmlElement } from '@grevy/xml';
-import { processIn } from '../process-definitions/model-description.js';
+import { parseXml, type XmlElement } from '@grevy/xml';
+import { booleanOf, childOf, childrenOf, localPart } from './bpmn-document.js';
+import type { GraphNode } from './deadlocked-joins.js';
+import { SUB_PROCESSES, THROW_EVENTS } from './element-kinds.js';
+
+export interface FlowGraphNode extends GraphNode {
+  readonly next: FlowGraphNode[];
+  readonly previous: FlowGraphNode[];
+  /** The name of the XML element, such as `sequenceFlow`. */
+  readonly type: string;
+  /** The ID of the process or sub-process that contains the node. */
+  readonly scopeId: string;
+}
+
+export function processIn(file: Uint8Array, processId: string): XmlElement | undefined {
+  const parsed = parseXml(file);
+  if (!parsed.ok) return undefined;
+  return childrenOf(parsed.document.root, 'process').find((each) => each.attribute('id') === processId);
+}
 
 /** Builds the flow graph of a process in a BPMN file, and returns its nodes by element ID. */
-export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, GraphNode> {
-  const nodes = new Map<string, GraphNode>();
+export function flowGraphOf(file: Uint8Array, processId: string): ReadonlyMap<string, FlowGraphNode> {
+  const nodes = new Map<string, FlowGraphNode>();
   const process = processIn(file, processId);
   if (process !== undefined) addScope(nodes, process);
   return nodes;
 }
 
-function addScope(nodes: Map<string, GraphNode>, { children }: XmlElement): void {
+function addScope(nodes: Map<string, FlowGraphNode>, scope: XmlElement): void {
+  const { children } = scope;
   for (const element of children) {
     const [id, type] = [idIn(element), element.localName];
     const gateway = type === 'parallelGateway' || type === 'inclusiveGateway' ? type : undefined;
     const traits = { mayEndScope: mayEndScope(element), awaitsOutsideEvent: awaitsOutsideEvent(element) };
-    if (id !== '') nodes.set(id, { id, next: [], previous: [], gateway, ...traits });
+    if (id !== '')
+      nodes.set(id, { id, type, scopeId: idIn(scope), next: [], previous: [], gateway, ...traits });
     if (SUB_PROCESSES.has(type)) addScope(nodes, element);
   }
   const connect = (sourceId: string, targetId: string): void => {

@@ -1,26 +1,33 @@
-/** `client.waitForNextStep`, which repeats short requests until its deadline. */
+/** Waits for the next step of a process instance or for its reply, by repeating short requests until a deadline. */
+import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
 import { isTransient, longPoll, type PollTimes } from '@grevy/runtime/long-poll';
 import type { ClientSettings } from '../client-settings.js';
 import type { CallOptions } from '../gateway-channel.js';
 import { GatewayError } from '../gateway-error.js';
-import { type JsonObject, parsedObject } from '../json-mapper.js';
-import type { WaitForNextStepRequest, WaitForNextStepResponse } from './next-step.js';
+import { parsedObject } from '../json-mapper.js';
 import { instanceKeyText } from './process-instance-requests.js';
 import type { RestCaller } from './rest-calls.js';
 
-export async function waitForNextStep(
+interface InstanceWait {
+  readonly processInstanceKey: Int64Input;
+  readonly requestTimeout?: number | undefined;
+}
+
+export async function waitAtGateway<Response extends { readonly status: string }>(
+  call: 'WaitForNextStep' | 'WaitForReply',
   rest: RestCaller,
-  { requestTimeoutMs, retry: policy, jsonMapper, runtime }: ClientSettings,
-  { processInstanceKey: key, requestTimeout = requestTimeoutMs, ...request }: WaitForNextStepRequest,
+  settings: ClientSettings,
+  { processInstanceKey: key, requestTimeout = settings.requestTimeoutMs, ...request }: InstanceWait,
   options: CallOptions = {},
-): Promise<WaitForNextStepResponse> {
+): Promise<Response> {
+  const { retry: policy, runtime } = settings;
   const processInstanceKey = instanceKeyText(key);
   const retriesUntilDeadline = options.retry === undefined && policy.maxAttempts > 1;
   // Retries end at the wait's deadline, but a short wait still gets the full retry time of any other call.
   const lastRetryMs = runtime.monotonicMs() + Math.max(requestTimeout, policy.maxTotalMs);
-  const send = async ({ holdMs, responseTimeoutMs }: PollTimes): Promise<WaitForNextStepResponse> => {
+  const send = async ({ holdMs, responseTimeoutMs }: PollTimes): Promise<Response> => {
     const bytes = await rest.call(
-      'WaitForNextStep',
+      call,
       () => ({ processInstanceKey, body: JSON.stringify({ ...request, requestTimeout: holdMs() }) }),
       {
         timeoutMs: responseTimeoutMs,
@@ -28,10 +35,7 @@ export async function waitForNextStep(
         ...options,
       },
     );
-    const json = new TextDecoder().decode(bytes as Uint8Array);
-    // Only the variables are parsed with the application's JSON mapper.
-    const variables = parsedObject(json, jsonMapper)['variables'] as JsonObject;
-    return { ...(JSON.parse(json) as WaitForNextStepResponse), variables };
+    return responseWithVariables(bytes, settings);
   };
   return longPoll(
     {
@@ -43,4 +47,10 @@ export async function waitForNextStep(
     },
     runtime,
   );
+}
+
+/** Parses the bytes of a JSON response. Only its `variables` are parsed with the application's JSON mapper. */
+export function responseWithVariables<Response>(bytes: unknown, { jsonMapper }: ClientSettings): Response {
+  const json = new TextDecoder().decode(bytes as Uint8Array);
+  return { ...(JSON.parse(json) as Response), variables: parsedObject(json, jsonMapper)['variables'] };
 }

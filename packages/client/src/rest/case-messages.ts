@@ -1,0 +1,117 @@
+/** The requests and responses of `client.cases`. */
+import type { Int64Input } from '@grevy/protocol/gateway-messages/client';
+import type { JsonValue } from '../json-mapper.js';
+import type { ProcessTypes } from '../typed/model-types.js';
+import type { IfTyped } from '../typed/names.js';
+import type { ProcessResult } from '../typed/result.js';
+import type { WaitForNextStepResponse } from './next-step.js';
+import type { UserTask } from './user-task-messages.js';
+
+/** The variables of an instance that may still run, and so may lack any of them: those that `Fetched` names, or all. */
+export type CaseVariables<P extends string, Fetched = never> = Partial<ProcessResult<P, Fetched>>;
+
+export type CaseIncident = WaitForNextStepResponse['incidents'][number];
+
+export type GetCaseRequest<P extends string = string, Fetched = string> = (
+  | {
+      readonly processInstanceKey: Int64Input;
+      /** An instance of another process is not found. The ID also gives the variables their types. */
+      readonly bpmnProcessId?: P;
+      readonly businessId?: undefined;
+    }
+  | { readonly businessId: string; readonly bpmnProcessId: P; readonly processInstanceKey?: undefined }
+) & {
+  readonly tenantId?: string;
+  /** The names of the variables to return. By default all variables of the instance's own scope are returned. */
+  readonly fetchVariables?: readonly IfTyped<Fetched, string>[];
+};
+
+/** A process instance, with the field names of the REST API. Dates are ISO 8601 strings. */
+export interface CaseInstance {
+  readonly processInstanceKey: string;
+  readonly state: 'ACTIVE' | 'SUSPENDED' | 'COMPLETED' | 'TERMINATED';
+  readonly businessId: string | null;
+  readonly processDefinitionId: string;
+  readonly processDefinitionVersion: number;
+  readonly processDefinitionKey: string;
+  readonly startDate: string;
+  readonly endDate: string | null;
+  readonly hasIncident: boolean;
+  readonly tags: readonly string[];
+  readonly tenantId: string;
+}
+
+/** Why an element waits. A server gives further details, and a later version may add kinds. */
+export type CaseWaitReason =
+  | {
+      readonly kind: 'MESSAGE';
+      readonly targetElementId: string;
+      readonly messageName: string;
+      readonly correlationKey: string;
+    }
+  | { readonly kind: 'TIMER'; readonly targetElementId: string; readonly dueDate: string }
+  | { readonly kind: 'SIGNAL'; readonly targetElementId: string; readonly signalName: string }
+  | { readonly kind: 'CONDITION'; readonly targetElementId: string; readonly condition: string }
+  | { readonly kind: 'JOB' | 'JOB_ACTIVATED' | 'JOB_BACKOFF'; readonly jobType: string }
+  | { readonly kind: 'INCIDENT'; readonly errorType: string; readonly errorMessage: string }
+  | { readonly kind: 'CALLED_PROCESS'; readonly calledProcessInstanceKey: string }
+  | {
+      readonly kind:
+        | 'USER_TASK'
+        | 'JOIN'
+        | 'MULTI_INSTANCE'
+        | 'COMPENSATION'
+        | 'AD_HOC_ACTIVATION'
+        | 'SUSPENDED'
+        | 'BANNED';
+    };
+
+export interface Case<Variables = Readonly<Record<string, JsonValue | undefined>>> {
+  readonly instance: CaseInstance;
+  readonly variables: Variables;
+  /** What the instance waits for. This list and the next two include the instances that it has called. */
+  readonly waitingFor: readonly { readonly elementId: string; readonly reason: CaseWaitReason }[];
+  /** The user tasks that can be completed. */
+  readonly userTasks: readonly UserTask[];
+  readonly incidents: readonly CaseIncident[];
+  /** Whether the server's limit has cut off one of the lists. */
+  readonly hasMoreItems: boolean;
+}
+
+export interface ReplyOptions<P extends string = string, Fetched = string> {
+  /** The names of the variables to return. */
+  readonly fetchVariables: readonly IfTyped<Fetched, string>[];
+  /** The reply is also given when the message's work reaches one of these elements. */
+  readonly elementIds?: readonly ProcessTypes<P>['elementId'][];
+  /** How long to wait for the reply, in ms; the client's request timeout by default. */
+  readonly requestTimeout?: number;
+}
+
+/** Identifies a message that an instance has received. */
+export interface ReceivedMessage {
+  readonly processInstanceKey: string;
+  readonly messageKey: string;
+  /** The names of the message's variables. */
+  readonly messageVariables: readonly string[];
+}
+
+interface ReplyPlace extends ReceivedMessage {
+  /** The event or the receive task that the message has triggered, if it is known yet. */
+  readonly triggeredElementId: string | null;
+  /** The named element that the work has reached, or else the latest element of the work. */
+  readonly elementId: string | null;
+}
+
+/** What has become of a message that an instance has received. After `TIMEOUT` or `INCIDENT`, its work may still go on. */
+export type ReplyOfInstance<Variables = Case['variables']> = ReplyPlace &
+  (
+    | { readonly status: 'COMPLETED' | 'ELEMENT'; readonly variables: Variables }
+    | { readonly status: 'INCIDENT'; readonly incidents: readonly CaseIncident[] }
+    /** The work of another message may have mixed with this one's. `reason` says where, and how to model it instead. */
+    | { readonly status: 'AMBIGUOUS'; readonly reason: string }
+    | { readonly status: 'TIMEOUT' | 'TERMINATED' }
+  );
+
+/** With `NOT_CORRELATED`, no instance of the process has received the message. */
+export type Reply<Variables = Case['variables']> =
+  ReplyOfInstance<Variables> | { readonly status: 'NOT_CORRELATED'; readonly reason: string };

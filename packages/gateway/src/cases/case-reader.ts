@@ -1,0 +1,54 @@
+/** The port through which a gateway reads cases. A gateway stores none, so a server or a test engine supplies the reader. */
+import type { CaseRequest, FoundReply, ReplyWaitRequest } from '@grevy/api';
+import { type Access, FEATURE_LEVELS, upgradeNotFinished } from '@grevy/protocol';
+import type { CommandServices } from '../command.js';
+import { failed, noReadModel } from '../errors.js';
+import type { NamedValues } from '../json-with-variables.js';
+
+export interface FoundCase {
+  /** The response without its variables. */
+  readonly found: { readonly instance: { readonly processDefinitionId: string; readonly tenantId: string } };
+  readonly variables: NamedValues;
+}
+
+export interface FoundTask {
+  readonly userTask: object;
+  /** The form as JSON text. */
+  readonly form: string | undefined;
+  readonly variables: NamedValues;
+}
+
+export interface BusinessIdQuery extends Pick<CaseRequest, 'tenantId'> {
+  readonly processDefinitionId: string;
+  readonly businessId: string;
+}
+
+/**
+ * Each result reflects all commands that were acknowledged before the call, and is undefined if there is no such entity in the
+ * caller's tenants. Each method rejects with a `GrpcError`, or with the reason of its signal.
+ */
+export interface CaseReader {
+  readCase(
+    processInstanceKey: string,
+    request: Pick<CaseRequest, 'fetchVariables'>,
+    access: Access,
+  ): Promise<FoundCase | undefined>;
+  /** Returns the keys of some running root instances with a business ID, or without any, the key of the one that began last. */
+  findCases(query: BusinessIdQuery, access: Access): Promise<readonly string[]>;
+  readTask(userTaskKey: string, access: Access): Promise<FoundTask | undefined>;
+  awaitReply(request: ReplyWaitRequest, access: Access, signal: AbortSignal): Promise<FoundReply | undefined>;
+}
+
+export interface CaseServices extends CommandServices {
+  /** Undefined without a read model. */
+  readonly caseReader: CaseReader | undefined;
+}
+
+/** @throws GrpcError without a read model, or while a broker does not know the queries for cases */
+export function caseReaderOf({ caseReader, bus }: CaseServices): CaseReader {
+  if (caseReader === undefined) throw noReadModel();
+  const topology = bus.topology();
+  if ((topology?.lowerFeatureLevel ?? Infinity) < FEATURE_LEVELS.GREVY_2_1)
+    throw failed(upgradeNotFinished(topology));
+  return caseReader;
+}

@@ -1,0 +1,89 @@
+/** The query for a case: a process instance with its variables, wait states, open tasks and incidents, in one consistent state. */
+import type { CaseRequest, CaseResult } from '@grevy/api';
+import type { Access } from '@grevy/protocol';
+import { MAX_ITEMS_OF_STEP } from '../limits.js';
+import type { Masking } from '../masking/masking.js';
+import type { Filter } from '../query.js';
+import { resultCounter } from '../result-size.js';
+import { equals } from '../selection/select-items.js';
+import type { Database } from '../storage/sqlite.js';
+import {
+  INCIDENTS,
+  OPEN_TASKS,
+  readableRows,
+  runningKeysOf,
+  type Unread,
+  unreadInstance,
+  waitStatesOf,
+} from './instance-tree.js';
+import { maskEachEntry, type QueryDefinition } from './query-definition.js';
+import { keyOf } from './result-rows.js';
+import { searchVariables, variablesQuery, wholeValueOf } from './scope-variables.js';
+
+export interface CaseQuery {
+  readonly request: Pick<CaseRequest, 'fetchVariables'> & { readonly processInstanceKey: string };
+  /** The position that the replica must have reached in the instance's partition. */
+  readonly minPosition: number;
+}
+
+export interface FoundCase {
+  readonly kind: 'case';
+  readonly found: Omit<CaseResult, 'variables'>;
+  readonly variables: readonly { readonly name: string; readonly value: string }[];
+  readonly waitingInstanceKeys: readonly string[];
+}
+
+export const CASE: QueryDefinition<CaseQuery, FoundCase | Unread> = {
+  permission: 'of-each-kind',
+  run: readCase,
+  merge: (query, shards) => shards.askOwner(query.request.processInstanceKey, query),
+  mask: maskCase,
+};
+
+function readCase(
+  database: Database,
+  { request: { processInstanceKey, fetchVariables }, minPosition }: CaseQuery,
+  access: Access,
+): FoundCase | Unread {
+  const key = keyOf(processInstanceKey);
+  const unread = unreadInstance(database, key, minPosition, access);
+  const [instance] = readableRows(database, 'process-instances', '?', [key], access);
+  if (unread !== undefined || instance === undefined) return unread ?? { kind: 'unknown' };
+  const waitingInstanceKeys = runningKeysOf(database, key);
+  const waitingFor = waitStatesOf(database, waitingInstanceKeys, access);
+  const userTasks = readableRows(database, 'user-tasks', OPEN_TASKS, [key, -1], access);
+  const incidents = readableRows(database, 'incidents', INCIDENTS, [key], access);
+  const found = {
+    instance,
+    waitingFor: waitingFor.slice(0, MAX_ITEMS_OF_STEP),
+    userTasks: userTasks.slice(0, MAX_ITEMS_OF_STEP),
+    incidents: incidents.slice(0, MAX_ITEMS_OF_STEP),
+    hasMoreItems: [waitingFor, userTasks, incidents].some(({ length }) => length > MAX_ITEMS_OF_STEP),
+  };
+  const named: Filter[] =
+    fetchVariables === undefined
+      ? []
+      : [{ kind: 'field', field: 'name', comparison: { operator: '$in', value: fetchVariables } }];
+  const count = resultCounter();
+  const variables = searchVariables(
+    database,
+    variablesQuery(processInstanceKey, equals('scopeKey', processInstanceKey), ...named),
+  ).map((variable) => count({ name: variable.name, value: wholeValueOf(database, variable) }));
+  return { kind: 'case', found, variables, waitingInstanceKeys };
+}
+
+async function maskCase(
+  result: FoundCase | Unread,
+  query: CaseQuery,
+  masking: Masking,
+): Promise<FoundCase | Unread> {
+  if (result.kind !== 'case') return result;
+  const { found, waitingInstanceKeys } = result;
+  const [waitingFor, userTasks, incidents, variables] = await Promise.all([
+    masking.ofInstances(found.waitingFor, waitingInstanceKeys),
+    maskEachEntry(found.userTasks, query, masking),
+    maskEachEntry(found.incidents, query, masking),
+    masking.ofEach(result.variables, () => query.request.processInstanceKey),
+  ]);
+  return { ...result, found: { ...found, waitingFor, userTasks, incidents }, variables };
+}

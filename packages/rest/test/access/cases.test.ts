@@ -1,0 +1,128 @@
+// Cases, tasks and replies over REST: what each caller learns, and that a rejected request sends no message.
+import { grantsOfReadyRole } from '@grevy/identity';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { modelToXml } from '@grevy/test-support/models/model-language';
+import { send } from '@grevy/test-support/rest/rest-calls';
+import { caller, EVERY_PERMISSION, onAll, startAuthorizedApi } from './authorized-api.js';
+import { upload } from './tenant-scene.js';
+
+const MODEL = `process claim
+  start: startEvent
+  sign: userTask native=true
+  f1: start -> sign
+  handler: subProcess triggeredByEvent=true {
+    asked: startEvent onMessage=ask correlationKey="=id" interrupting=false
+    count: scriptTask script="=count + 1" result=count out.count="=count" out.copy="=iban"
+    h1: asked -> count
+  }`;
+const ADMIN = caller('admin', onAll(EVERY_PERMISSION, ['*']), [], ['red']);
+const withRole = (role, id = 'claim', tenant = 'red') => {
+  const grants = grantsOfReadyRole(role, { kind: 'process', id }).flatMap(
+    ({ resourceType, resource, permissions }) =>
+      permissions.map((permission) => [`${resourceType}.${permission}`, [resource]]),
+  );
+  return caller(role, Object.fromEntries(grants), [], [tenant]);
+};
+const BACKEND = withRole('backend');
+
+let api;
+const post = (path, body, headers = BACKEND) => send(api, 'POST', path, { headers, body });
+const lookUp = (body, headers) => post('/grevy/cases/lookup', body, headers);
+const ask = (id, headers, more = {}) =>
+  post(
+    '/grevy/messages/request-reply',
+    {
+      processDefinitionId: 'claim',
+      name: 'ask',
+      correlationKey: id,
+      tenantId: 'red',
+      fetchVariables: ['count', 'iban', 'copy'],
+      ...more,
+    },
+    headers,
+  );
+
+async function start(id) {
+  const variables = { id, count: 0, iban: 'DE02120300000000202051' };
+  const { body } = await post('/process-instances', {
+    processDefinitionId: 'claim',
+    tenantId: 'red',
+    businessId: id,
+    variables,
+  });
+  return { processInstanceKey: body.processInstanceKey };
+}
+
+beforeAll(async () => {
+  api = await startAuthorizedApi({
+    partitionCount: 1,
+    maskedVariables: ['iban'],
+    settings: { multiTenancyEnabled: true },
+  });
+  const body = upload({ 'claim.bpmn': modelToXml(MODEL) }, 'red');
+  expect(
+    (await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', headers: ADMIN, body }))
+      .status,
+  ).toBe(200);
+});
+afterAll(() => api.stop());
+
+it('lets a backend do what its routes need, with masks', async () => {
+  const key = await start('a');
+  const masked = { count: 1, iban: '(hidden)', copy: '(hidden)' };
+
+  expect((await ask('a')).body).toMatchObject({ status: 'COMPLETED', ...key, variables: masked });
+  const { variables, userTasks } = (await lookUp({ processDefinitionId: 'claim', businessId: 'a' })).body;
+  expect(variables).toEqual({ id: 'a', ...masked });
+  const task = `/user-tasks/${userTasks[0].userTaskKey}`;
+  expect((await send(api, 'GET', `/grevy${task}/with-form`, { headers: BACKEND })).body).toMatchObject({
+    form: null,
+    variables: masked,
+  });
+  expect((await post(`${task}/assignment`, { assignee: 'ana', allowOverride: false })).status).toBe(204);
+  expect((await post(`${task}/completion`, { checkForm: true })).status).toBe(400);
+  expect((await post(`${task}/completion`, {})).status).toBe(204);
+  expect((await post(`/grevy/process-instances/${key.processInstanceKey}/next-step`, {})).body.status).toBe(
+    'COMPLETED',
+  );
+});
+
+it('tells other callers nothing, and sends no message whose reply they could not read', async () => {
+  const key = await start('b');
+  const { messageKey } = (await ask('b')).body;
+  const [{ userTaskKey }] = (await lookUp(key)).body.userTasks;
+  const statusesOf = async (headers) =>
+    [
+      await lookUp(key, headers),
+      await lookUp({ processDefinitionId: 'claim', businessId: 'b' }, headers),
+      await send(api, 'GET', `/grevy/user-tasks/${userTaskKey}/with-form`, { headers }),
+      await post(
+        `/grevy/process-instances/${key.processInstanceKey}/reply`,
+        { messageKey, messageVariables: [], fetchVariables: ['count'] },
+        headers,
+      ),
+      await ask('b', headers),
+    ].map(({ status }) => status);
+
+  expect(await statusesOf(withRole('worker'))).toEqual([403, 403, 403, 403, 403]);
+  expect(await statusesOf(withRole('backend', 'other'))).toEqual([403, 403, 403, 403, 403]);
+  expect(await statusesOf(withRole('backend', 'claim', 'blue'))).toEqual([404, 404, 404, 404, 403]);
+  expect((await ask('b', BACKEND, { requestTimeout: 3_600_001 })).status).toBe(400);
+  expect((await lookUp(key)).body.variables.count).toBe(1);
+});
+
+it('sends no message during an upgrade, and names a sent one even if its reply cannot be read', async () => {
+  const key = await start('c');
+  const { bus, caseReader } = api.gateway.services;
+  const topology = vi.spyOn(bus, 'topology').mockReturnValue({ ...bus.topology(), lowerFeatureLevel: 13 });
+  for (const { body } of [await ask('c'), await lookUp(key)])
+    expect(body.detail).toContain('Finish the upgrade');
+  topology.mockRestore();
+
+  const { awaitReply } = caseReader;
+  vi.spyOn(caseReader, 'awaitReply').mockImplementationOnce((request, access, signal) =>
+    awaitReply(request, { ...access, permissions: { ...access.permissions, grants: {} } }, signal),
+  );
+  expect((await ask('c')).body).toMatchObject({ status: 'TIMEOUT', ...key, reason: expect.any(String) });
+  expect((await lookUp(key)).body.variables.count).toBe(1);
+});
