@@ -45,6 +45,11 @@ export const BENCHMARKS = {
     quick: { WAITS: 20, STEPS: 2, INSTANCES: 100 },
     isSlow: true,
   },
+  cases: {
+    file: 'read-model/cases.mjs',
+    quick: { FEW: 2, MANY: 4, CASES: 2, STEPS: 1, BROKERS: 1 },
+    isSlow: true,
+  },
   'history-export': { file: 'read-model/export.mjs', quick: { INSTANCES: 400 }, isSlow: true },
   retention: { file: 'read-model/retention.mjs', quick: { INSTANCES: 200 } },
   'disk-requests': {

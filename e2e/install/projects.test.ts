@@ -1,4 +1,4 @@
-// The projects that `grevy init` writes, and examples/order, installed and run as their READMEs say.
+// The projects that `grevy init` writes, and the examples, installed and run as their READMEs say.
 import { cp, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -123,19 +123,20 @@ it(
   },
 );
 
-it('examples/order passes its tests, covers its models and runs', { timeout: 900_000 }, async () => {
-  // Given
+async function installedExample(folder: string) {
   const copy = await mkdtemp(join(tmpdir(), 'grevy-example-'));
   onTestFinished(() => rm(copy, { recursive: true }));
   for (const file of await trackedFiles()) {
-    if (file.startsWith('examples/order/')) await cp(join(ROOT, file), join(copy, file));
+    if (file.startsWith(`${folder}/`)) await cp(join(ROOT, file), join(copy, file));
   }
-  const example = applicationIn(join(copy, 'examples/order'));
-
-  // When
+  const example = applicationIn(join(copy, folder));
   await example.install(...(await packed('grevy')));
+  return example;
+}
 
-  // Then
+it('examples/order passes its tests, covers its models and runs', { timeout: 900_000 }, async () => {
+  const example = await installedExample('examples/order');
+
   expect(await example.run(undefined, 'grevy', 'coverage', '--min', '100', 'npm', 'test')).toMatch(
     /Tests +7 passed/,
   );
@@ -146,4 +147,11 @@ it('examples/order passes its tests, covers its models and runs', { timeout: 900
     expect(printed.slice(0, shown.length)).toBe(shown);
     await connected.run(undefined, 'sh', '-c', printed.slice(shown.length));
   });
+});
+
+it('examples/subscriptions passes its tests and its checks', { timeout: 900_000 }, async () => {
+  const example = await installedExample('examples/subscriptions');
+
+  expect(await example.run(undefined, 'npm', 'test')).toMatch(/Tests +4 passed/);
+  await example.run(undefined, 'npm', 'run', 'check');
 });

@@ -36,6 +36,7 @@ const NOT_RUN = [
   'yaml',
   'properties',
   'promql',
+  'ts excerpt',
   'sh install',
   'sh in-clone',
   'sh needs-docker',
