@@ -100,12 +100,20 @@ export class TriggeredWork {
       .flatMap((node) => acrossFlow(node, 'next'));
     if (targets.length === 0) return this.#leave(scope, step);
     const hasMovedOn = successors.some(({ since, type }) => since > step.until && type !== 'BOUNDARY_EVENT');
-    if (hasMovedOn || targets.some(isJoin)) return;
+    if (hasMovedOn || targets.some((target) => this.#waitsForOthers(target))) return;
     const isEntered = ({ elementId, since }: PastElement) =>
       since > step.until && targets.some(({ id }) => id === elementId);
     if (history.childrenOf(scope.key).some(isEntered)) this.#lostAt = step;
     else if (scope.until === Infinity) this.#isTokenUnderway = true;
     else this.#isTokenDropped = true;
+  }
+
+  /** Whether a node is a join that may lack a token. The work's own tokens suffice for a parallel gateway that they all have reached. */
+  #waitsForOthers({ gateway, previous }: ModelNode): boolean {
+    if (gateway === undefined || previous.length < 2) return false;
+    const isPassed = ({ id }: ModelNode) =>
+      this.#steps.some(({ elementId, until }) => elementId === id && until < Infinity);
+    return gateway !== 'parallelGateway' || !previous.flatMap((flow) => flow.previous).every(isPassed);
   }
 
   /** Returns the element instances among `targets` that a step of the work has caused, from this step on. */
@@ -164,8 +172,4 @@ function startsScope({ type }: PastElement): boolean {
 
 function acrossFlow(node: ModelNode, direction: 'next' | 'previous'): readonly ModelNode[] {
   return node.type === 'sequenceFlow' ? node[direction] : [node];
-}
-
-function isJoin({ gateway, previous }: ModelNode): boolean {
-  return gateway !== undefined && previous.length > 1;
 }

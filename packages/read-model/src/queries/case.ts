@@ -3,9 +3,7 @@ import type { CaseRequest, CaseResult } from '@grevy/api';
 import type { Access } from '@grevy/protocol';
 import { MAX_ITEMS_OF_STEP } from '../limits.js';
 import type { Masking } from '../masking/masking.js';
-import type { Filter } from '../query.js';
 import { resultCounter } from '../result-size.js';
-import { equals } from '../selection/select-items.js';
 import type { Database } from '../storage/sqlite.js';
 import {
   INCIDENTS,
@@ -60,15 +58,11 @@ function readCase(
     incidents: incidents.slice(0, MAX_ITEMS_OF_STEP),
     hasMoreItems: [waitingFor, userTasks, incidents].some(({ length }) => length > MAX_ITEMS_OF_STEP),
   };
-  const named: Filter[] =
-    fetchVariables === undefined
-      ? []
-      : [{ kind: 'field', field: 'name', comparison: { operator: '$in', value: fetchVariables } }];
+  const query = variablesQuery({ processInstanceKey, scopeKey: processInstanceKey }, fetchVariables);
   const count = resultCounter();
-  const variables = searchVariables(
-    database,
-    variablesQuery(processInstanceKey, equals('scopeKey', processInstanceKey), ...named),
-  ).map((variable) => count({ name: variable.name, value: wholeValueOf(database, variable) }));
+  const variables = searchVariables(database, query).map((variable) =>
+    count({ name: variable.name, value: wholeValueOf(database, variable) }),
+  );
   return { kind: 'case', found, variables, waitingInstanceKeys };
 }
 

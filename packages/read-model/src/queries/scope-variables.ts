@@ -6,13 +6,27 @@ import { MAX_PAGE_SIZE } from '../limits.js';
 import { type Filter, type Query, QueryError } from '../query.js';
 import { rowsIn } from '../search/rows.js';
 import { find, search } from '../search/search.js';
-import { equals } from '../selection/select-items.js';
 import type { Database } from '../storage/sqlite.js';
 
-/** Builds the search for the variables of an instance that match the filters. Check its page with `allVariablesIn`. */
-export function variablesQuery(processInstanceKey: string, ...filters: readonly Filter[]): Query {
+/**
+ * Builds the search for the variables whose fields have these values. Check its page with `allVariablesIn`.
+ * @param names if given, only the variables with these names are found
+ */
+export function variablesQuery(
+  fields: { readonly processInstanceKey: string } & Partial<
+    Record<'scopeKey' | 'visibleFrom' | 'effectiveIn', string>
+  >,
+  names?: readonly string[],
+): Query {
+  const filters = Object.entries(fields).map(([field, value]): Filter => ({
+    kind: 'field',
+    field,
+    comparison: { operator: '$eq', value },
+  }));
+  if (names !== undefined)
+    filters.push({ kind: 'field', field: 'name', comparison: { operator: '$in', value: names } });
   return {
-    filter: { kind: 'all', filters: [equals('processInstanceKey', processInstanceKey), ...filters] },
+    filter: { kind: 'all', filters },
     sort: [],
     page: { kind: 'offset', from: 0, limit: MAX_PAGE_SIZE },
   };

@@ -7,7 +7,6 @@ import { allVariablesIn, variablesQuery } from '../queries/scope-variables.js';
 import { QueryError } from '../query.js';
 import type { ReadModel } from '../read-model.js';
 import { assembleResult } from '../result-size.js';
-import { equals } from './select-items.js';
 
 type Task = WholeRowOf<'user-tasks'>;
 
@@ -31,7 +30,7 @@ export function variablesOfTask(
   caller: Access,
 ): Promise<readonly { readonly name: string; readonly value: string }[]> {
   const access = withAllPermissions(caller);
-  const query = variablesQuery(processInstanceKey, equals('effectiveIn', elementInstanceKey));
+  const query = variablesQuery({ processInstanceKey, effectiveIn: elementInstanceKey });
   const atEnd = completionDate !== null && { atEndOf: { userTaskKey, hasWholeValues: true } };
   const forForm = formValueMask(access.maskedVariables);
   return assembleResult(access, async (count) => {

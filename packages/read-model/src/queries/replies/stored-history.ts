@@ -11,7 +11,6 @@ import type {
 import { flowGraphOf } from '@grevy/bpmn/document';
 import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import { FIRST_READ_VALUES, MAX_CACHED_DEFINITIONS } from '../../limits.js';
-import { equals } from '../../selection/select-items.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { type Columns, manyRows } from '../../storage/many-rows.js';
 import type { Database } from '../../storage/sqlite.js';
@@ -108,7 +107,10 @@ export class StoredHistory implements MessageHistory<number> {
   }
 
   variablesAround(scope: number): readonly PastVariable[] {
-    const query = variablesQuery(keyTextOf(this.process.key), equals('visibleFrom', keyTextOf(scope)));
+    const query = variablesQuery({
+      processInstanceKey: keyTextOf(this.process.key),
+      visibleFrom: keyTextOf(scope),
+    });
     return searchVariables(this.database, query).map((variable) => ({
       name: variable.name,
       scope: keyOf(variable.scopeKey),

@@ -25,7 +25,10 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
     'POST /grevy/sign-in',
     'POST /grevy/sign-out',
   ],
-  'It has an oracle of its own.': ['GET /grevy/problems'],
+  'It has an oracle of its own.': [
+    'GET /grevy/problems',
+    'POST /grevy/process-instances/{processInstanceKey}/reply',
+  ],
   'It returns a file or evaluates an expression, and neither searches nor counts.': [
     'GET /resources/{resourceKey}',
     'GET /resources/{resourceKey}/content',
@@ -43,6 +46,8 @@ export const UNCHECKED_OPERATIONS: Readonly<Record<string, readonly string[]>> =
   ],
   'It combines the results of operations that are checked.': [
     'POST /grevy/answers',
+    'POST /grevy/cases/lookup',
+    'GET /grevy/user-tasks/{userTaskKey}/with-form',
     'GET /grevy/entities/{entityKey}',
     'GET /grevy/inbox/{userTaskKey}',
     'GET /grevy/requests/{processInstanceKey}',
