@@ -53,6 +53,7 @@ export const AREAS = {
     ...inPackage('server', 'next-step', 'read-model'),
   ],
   gateway: [
+    'docs/guides/reverse-proxy.md',
     'packages/gateway',
     'packages/http2',
     ...inPackage('server', 'gateways', 'standalone-gateway.ts'),
@@ -74,6 +75,7 @@ export const AREAS = {
     'compose.cluster.yaml',
     'compose.yaml',
     'container',
+    'docs/guides/kubernetes.md',
     'packages/grevy',
     'scripts/build',
     'scripts/start.mjs',
@@ -126,6 +128,9 @@ export const LAWS = {
   exporters: 'e2e/exporters/exporter-law.test.ts',
   durability: 'e2e/durability/durability.test.ts',
   'the upgrade': 'e2e/released/rolling-upgrade.test.ts',
+  'the rules of an installation': 'e2e/security/stored-rules.test.ts',
+  "failovers, with the chart's values": 'e2e/install/chart-gateways.test.ts',
+  'a process gets what its form showed': 'e2e/pages/form-law.test.ts',
   'a Java client': 'e2e/clients/java-client-8.5.test.ts',
 };
 
