@@ -149,6 +149,7 @@ export type { ElementPaths } from './values/element-paths.js';
 export { PURGE_PARTITION_ID, type PurgeValue } from './values/purge.js';
 export { type ReadyRoleValue, ROLE_SCOPE_KINDS, type RoleScopeKind } from './values/ready-role.js';
 export type { PeopleQueryValue, PersonValue } from './values/person.js';
+export type { RulesValue } from './values/rules.js';
 export type { SignOutValue } from './values/sign-out.js';
 export { WEBHOOK_CLAIM_PARTITION_ID, type WebhookClaimValue } from './values/webhook-claim.js';
 export { partitionsInUse } from './bus/partitions-in-use.js';
@@ -200,7 +201,7 @@ export { FIRST_JOB_RECOVERY_PARTITION_ID, type JobRecoveryValue } from './values
 export * from './job-delivery.js';
 export * from './job-policies.js';
 export type * from './values/job.js';
-export { listenerResult, NO_JOB_RESULT } from './values/job.js';
+export { isKeptJobResult, KEPT_JOB_RESULTS, listenerResult, NO_JOB_RESULT } from './values/job.js';
 export { NO_SECRET_PLACES, secretPlace, type SecretPlace } from './values/secret-place.js';
 export * from './secret-references.js';
 export * from './json-paths.js';
@@ -236,6 +237,7 @@ export {
 } from './values/user-task.js';
 export type * from './values/variable-document.js';
 export * from './trace-ids.js';
+export { VariableWriters } from './variable-writers.js';
 export {
   correlationKeyOfEntry,
   INSTANCE_ENTRIES,

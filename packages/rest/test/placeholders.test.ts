@@ -30,7 +30,6 @@ const EMPTY_LITERALS = {
   'inbox/inbox.ts': { hasMoreTotalItems: 'On the last page, the number of all tasks is known.' },
   'conditions.ts': { value: NO_RESPONSE },
   'job-activity.ts': { 'rows workers': NO_RESPONSE },
-  'jobs/activation.ts': { variables: NO_RESPONSE },
   'jobs/statistics.ts': { 'count lastUpdatedAt': EMPTY_CASE },
   'mcp/mcp-server.ts': { id: 'JSON-RPC gives this id to the error for a request that cannot be read.' },
   'mcp/process-tools.ts': { 'correlationKey properties value': NO_RESPONSE },
@@ -49,11 +48,7 @@ const EMPTY_LITERALS = {
   'people/task-readers.ts': { 'assignee candidateUsers': NO_RESPONSE },
   'process-instances/changed-fields.ts': { isTruncated: 'Only whole values are taken apart.' },
   'process-instances/list-with-cases.ts': { text: NO_RESPONSE },
-  'process-instances/migration-dry-run.ts': {
-    fingerprints: EMPTY_CASE,
-    'instancesWithUncheckedTokens partlyComparedInstances':
-      'The manual of 1.7 names these counts, but every broker now checks and compares all instances.',
-  },
+  'process-instances/migration-dry-run.ts': { fingerprints: EMPTY_CASE },
   'process-instances/modification.ts': { elementId: NO_RESPONSE },
   'process-instances/restart.ts': {
     'differences elementId elementIds isRepeated refusals restartedAs': EMPTY_CASE,

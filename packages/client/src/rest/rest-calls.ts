@@ -47,12 +47,27 @@ const ROUTES: { readonly [N in RestCallName]: Route<N> } = {
   },
   CorrectIncident: edit((key) => `/grevy/incidents/${key}/correction`),
   EditVariables: edit((key) => `/grevy/element-instances/${key}/variable-edits`),
-  WaitForNextStep: {
-    request: ({ processInstanceKey, body }) => ({
+  SkipRow: {
+    request: ({ elementInstanceKey, body }) => ({
       method: 'POST',
-      path: `/grevy/process-instances/${processInstanceKey}/next-step`,
+      path: `/grevy/element-instances/${elementInstanceKey}/row-skip`,
       body,
     }),
+    response: 'json',
+  },
+  WaitForNextStep: instanceWait('next-step'),
+  WaitForReply: instanceWait('reply'),
+  RequestReply: {
+    request: ({ body }) => ({ method: 'POST', path: '/grevy/messages/request-reply', body }),
+    response: 'bytes',
+  },
+  GetCase: {
+    request: ({ body }) => ({ method: 'POST', path: '/grevy/cases/lookup', body }),
+    response: 'bytes',
+    isIdempotent: true,
+  },
+  GetUserTaskWithForm: {
+    request: ({ userTaskKey }) => ({ method: 'GET', path: `/grevy/user-tasks/${userTaskKey}/with-form` }),
     response: 'bytes',
     isIdempotent: true,
   },
@@ -158,6 +173,18 @@ function userTask(method: RestRequest['method'], end: string): Route<UserTaskCal
       body,
     }),
     response: 'json',
+  };
+}
+
+function instanceWait(end: string): Route<'WaitForNextStep' | 'WaitForReply'> {
+  return {
+    request: ({ processInstanceKey, body }) => ({
+      method: 'POST',
+      path: `/grevy/process-instances/${processInstanceKey}/${end}`,
+      body,
+    }),
+    response: 'bytes',
+    isIdempotent: true,
   };
 }
 

@@ -29,6 +29,7 @@ import {
 } from './import/release.js';
 import { importResource } from './import/resource.js';
 import { reportSecretError } from './job/report-secret-error.js';
+import { confirmPublication } from './message-queue/confirm.js';
 import { deliverQueuedMessage, flushForQueue } from './message-queue/deliver.js';
 import { declineMessage } from './message-subscription/decline.js';
 import { endDraining, startDraining } from './process-draining/report.js';
@@ -71,6 +72,7 @@ import { changeJobPolicy } from './job-policy/change.js';
 import { configureJobPolicy } from './job-policy/configure.js';
 import { dispatchJobQueue } from './job-queue/dispatch.js';
 import { continueJobRecovery, startJobRecovery } from './job-recovery/recover.js';
+import { applyKeptResult } from './job/apply-result.js';
 import { cancelJob } from './job/cancel.js';
 import { completeJob } from './job/complete.js';
 import { failJob } from './job/fail.js';
@@ -99,6 +101,7 @@ import {
 } from './process-instance-creation/create.js';
 import { checkMigration } from './process-instance-migration/check.js';
 import { migrateProcessInstance } from './process-instance-migration/migrate.js';
+import { checkModification } from './process-instance-modification/check.js';
 import { modifyProcessInstance } from './process-instance-modification/modify.js';
 import { activateElement } from './process-instance/activate-element.js';
 import { cancel } from './process-instance/cancel.js';
@@ -116,6 +119,7 @@ import {
   finishScaleUp,
 } from './scale/receive-steps.js';
 import { deleteExpiredPeople, deletePerson, markAsLeft, markAsReturned, rememberPerson } from './person.js';
+import { storeRules } from './rules.js';
 import { createSignOut } from './sign-out.js';
 import { claimWebhook } from './webhook-claim.js';
 import { scaleUp } from './scale/scale-up.js';
@@ -123,6 +127,7 @@ import { broadcastSignal } from './signal/broadcast.js';
 import { triggerSignalBatch } from './signal/trigger-batch.js';
 import { evaluateConditional } from './conditional-evaluation/evaluate.js';
 import { triggerCondition, triggerConditions } from './conditional-subscription/trigger.js';
+import { skipRow } from './multi-instance/skip-row.js';
 import { assignProcessInstanceBusinessId } from './process-instance-business-id/assign.js';
 import { fireTimer, rescheduleTimer } from './timer/operate.js';
 import { pauseSchedule, resumeSchedule } from './schedule/change.js';
@@ -242,6 +247,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     RETURN: markAsReturned,
   },
   PEOPLE_QUERY: { QUERY: SKIPPED },
+  RULES: { STORE: storeRules, QUERY: SKIPPED },
   SIGN_OUT: { CREATE: createSignOut, QUERY: SKIPPED },
   SCALE: {
     SCALE_UP: scaleUp,
@@ -263,6 +269,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     RECUR_AFTER_BACKOFF: recurJobAfterBackoff,
     YIELD: yieldJob,
     REPORT_SECRET_ERROR: reportSecretError,
+    APPLY_RESULT: applyKeptResult,
     CANCEL: cancelJob,
   },
   JOB_BATCH: { ACTIVATE: activateJobs },
@@ -271,7 +278,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   MESSAGE_BATCH: { EXPIRE: expireMessages },
   IDEMPOTENCY_KEY: { RELEASE: releaseIdempotencyKeys },
   MESSAGE_CORRELATION: { CORRELATE: correlateMessageWithResult },
-  MESSAGE_QUEUE: { DELIVER: deliverQueuedMessage, FLUSH: flushForQueue },
+  MESSAGE_QUEUE: { DELIVER: deliverQueuedMessage, FLUSH: flushForQueue, CONFIRM: confirmPublication },
   CATCH_UP: { CONTINUE: continueCatchUp, FLUSH: flushForCatchUp },
   BUSINESS_ID_CLAIM: {
     ACQUIRE: acquireBusinessId,
@@ -296,6 +303,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
     CONTINUE_TERMINATING_ELEMENT: continueTerminatingElement,
   },
   PROCESS_INSTANCE_BATCH: { ACTIVATE: activateBatch, TERMINATE: terminateBatch },
+  MULTI_INSTANCE: { SKIP_ROW: skipRow },
   PROCESS_INSTANCE_BUSINESS_ID: { ASSIGN: assignProcessInstanceBusinessId },
   PROCESS_INSTANCE_CREATION: {
     CREATE: createProcessInstance,
@@ -314,7 +322,7 @@ const HANDLERS: { readonly [V in WithCommands]: HandlersByIntent<V> } = {
   SCHEDULE: { PAUSE: pauseSchedule, RESUME: resumeSchedule, QUERY: SKIPPED },
   TIMER: { TRIGGER: triggerTimer, CANCEL: cancelTimer, FIRE: fireTimer, RESCHEDULE: rescheduleTimer },
   PROCESS_INSTANCE_MIGRATION: { MIGRATE: migrateProcessInstance, CHECK: checkMigration },
-  PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance },
+  PROCESS_INSTANCE_MODIFICATION: { MODIFY: modifyProcessInstance, CHECK: checkModification },
   PROCESS_INSTANCE_REPAIR: { CONTINUE: continueRepair },
   PROCESS_INSTANCE_SUSPENSION: {
     SUSPEND: suspendInstance,

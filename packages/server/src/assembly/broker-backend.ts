@@ -1,21 +1,19 @@
 /** The backend of a server: a broker, alone or in a cluster, with its documents, backups and refused records. */
 import { randomUUID } from 'node:crypto';
-import { type Broker, ConfigurationFile, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
-import type { JoinedCluster, JoiningBroker } from '@grevy/cluster';
-import { DEFAULT_RETENTION, type LogEnds } from '@grevy/read-model';
+import { type Broker, type ExporterSpec, Scrubber, Transfers } from '@grevy/broker';
+import type { JoinedCluster } from '@grevy/cluster';
+import { DEFAULT_RETENTION, type LogEnds, type Retention } from '@grevy/read-model';
 import type { ObjectStorage } from '@grevy/rest';
 import { ConnectorReports } from '@grevy/rest/connector-reports';
 import { SYSTEM_RUNTIME, whileWaiting } from '@grevy/runtime';
-import { join } from 'node:path';
 import { type ServerBackups, serverBackups } from '../backup/backups-of-server.js';
 import { brokerReport, diskOf, type ReportingBroker } from '../broker-report.js';
 import { refuseUnfinishedRestore } from '../backup/restore-progress.js';
 import { handleRequests } from '../cluster/handle-requests.js';
+import { joinBroker } from '../cluster/join-broker.js';
 import { operatedCluster } from '../cluster/operated-cluster.js';
-import { replicaProgram } from '../cluster/replica-program.js';
 import { WorkerSurvey } from '../cluster/worker-survey.js';
 import { COMMAND_API_PORT, COMPATIBLE_VERSION } from '../compatible-version.js';
-import { sharesLogs } from '../configuration/cluster-options.js';
 import { BACKUPS_OF_COPY } from '../copy/backups-of-copy.js';
 import { optionsOfCopy, startsAsCopy } from '../copy/options-of-copy.js';
 import { releaseCopy } from '../copy/release-copy.js';
@@ -45,13 +43,15 @@ import { DiskProblems } from '../problems/disk/disk-problems.js';
 import { DiskUsage } from '../problems/disk/disk-usage.js';
 import { HistoryProblems } from '../problems/history-problems.js';
 import { RetentionProblems } from '../problems/retention-problems.js';
-import { fillReplicaReadModel } from '../read-model/fill-gap.js';
 import { historyOfCluster, historyOfSingleBroker } from '../read-model/history-of-brokers.js';
 import { startReplicaReadModels } from '../read-model/replica-read-models.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
 import { startSingleBrokerReadModel } from '../read-model/single-broker-read-model.js';
 import type { ReadModelContext } from '../read-model/start-read-model.js';
 import { ledPartitions, restServerState } from '../rest-server-state.js';
+import { followerOfBroker } from '../rules/broker-rules.js';
+import type { RuledOptions } from '../rules/ruled-options.js';
+import type { RulesFollower } from '../rules/rules-follower.js';
 import { BrokerScaling } from '../scaling/broker-scaling.js';
 import { ScalingClient } from '../scaling/scaling-client.js';
 import { scrubbedDocuments } from '../scrub/scrubbed-documents.js';
@@ -61,6 +61,7 @@ import type { ServerOptions } from '../server-options.js';
 import { openSecretFile, secretFileOf } from '../session-secret/secret-file.js';
 import { type OwnSecret, SharedSecret } from '../session-secret/shared-secret.js';
 import { EngineBackend } from './engine-backend.js';
+import { forwardingTo } from './forwarding.js';
 import type { RunningServedBackend, ServedBackend } from './served-backend.js';
 
 interface StartedBroker {
@@ -96,6 +97,7 @@ export class BrokerBackend implements ServedBackend {
   #documents: ServerDocuments | undefined;
   #notifications: ServerNotifications | undefined;
   #problems: BrokerProblems | undefined;
+  #rules: RulesFollower | undefined;
   #scaling: BrokerScaling | undefined;
   #scrubber: Scrubber | undefined;
   #erasure: ErasureSchedule | undefined;
@@ -156,15 +158,18 @@ export class BrokerBackend implements ServedBackend {
       this.#backups,
       this.#connectors,
     );
+    const retention = () => this.#retention;
     return {
       bus,
       readModel: history?.readModel,
       state: {
         ...state,
-        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        get retention() {
+          return retention();
+        },
         releaseCopy: () => this.#releaseCopy(broker),
       },
-      documents: documents.stores,
+      documents: forwardingTo(() => documents.stores),
       installationSecret: () => this.#sharedSecret?.current() ?? secret.read(),
       scaling: new ScalingClient({ bus, requests: this.#cluster?.requests, own: this.#scaling }),
       clock,
@@ -172,18 +177,15 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       observeGateways: (gateways) => {
         metrics.include(() => gateways.metrics());
-        const [gateway, cluster] = [gateways.services, this.#cluster?.requests];
+        const [gateway, cluster] = [forwardingTo(() => gateways.services), this.#cluster?.requests];
         const survey = new WorkerSurvey({ gateway, broker, cluster, runtime: SYSTEM_RUNTIME });
         if (history !== undefined) {
           const problems = { readModel: history.readModel, bus, state, clock, survey, gateway };
           registerProblemMetrics(metrics.registry, problems, isReporting);
-          this.#notifications?.start({
-            broker,
-            history,
-            gateway,
-            problems,
-            neededDiskBytes: this.#neededDiskBytes,
-          });
+          const sources = { broker, history, gateway, problems, neededDiskBytes: this.#neededDiskBytes };
+          void (this.options.rules?.untilKnown() ?? Promise.resolve()).then(() =>
+            this.#notifications?.start(sources),
+          );
         }
         return survey;
       },
@@ -191,6 +193,7 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async close(): Promise<void> {
+    this.#rules?.close();
     this.#scrubber?.close();
     this.#problems?.close();
     await this.#erasure?.close();
@@ -207,8 +210,17 @@ export class BrokerBackend implements ServedBackend {
     return this.#engine.history;
   }
 
+  get #ruled(): RuledOptions {
+    return this.options.rules?.options ?? this.options;
+  }
+
+  get #retention(): Retention {
+    return this.#ruled.readModel?.retention ?? DEFAULT_RETENTION;
+  }
+
   get #documentDirectories(): readonly string[] {
-    const { dataDirectory, documents } = this.options;
+    const { dataDirectory } = this.options;
+    const { documents } = this.#ruled;
     const configured = Object.values(documents?.stores ?? {}).flatMap((store) =>
       store.kind === 'directory' && !this.#isCopy ? [store.directory] : [],
     );
@@ -217,11 +229,15 @@ export class BrokerBackend implements ServedBackend {
   }
 
   async #startBroker(): Promise<StartedBroker> {
-    const { dataDirectory, gateway, logger } = this.options;
+    const { dataDirectory, gateway, rules, logger } = this.options;
     const { host: advertisedHost, port: advertisedPort, version } = this.#identity;
     // This check comes first, because joining a cluster already changes the data.
     await refuseUnfinishedRestore(dataDirectory);
-    const cluster = (this.#cluster = await this.#joinCluster());
+    const cluster = (this.#cluster = await joinBroker(this.options, {
+      ...this.#identity,
+      reservedBytes: this.#neededDiskBytes,
+      isReadModelCaughtUp: (partitionId) => this.#history?.isCaughtUp?.(partitionId) === true,
+    }));
     this.#isCopy = await startsAsCopy(dataDirectory, cluster?.configuration);
     if (this.#isCopy) this.options = optionsOfCopy(this.options);
     this.#notifications = await this.#openNotifications();
@@ -232,7 +248,8 @@ export class BrokerBackend implements ServedBackend {
       );
     const clusterId = gateway?.settings?.clusterId;
     // If an embedding program says that variables are masked without naming them, the log hides all values.
-    const maskedVariables =
+    const maskedVariables = () =>
+      rules?.masks ??
       this.options.rest?.maskedVariables ??
       gateway?.settings?.hiddenNames ??
       (gateway?.settings?.keepsHiddenValues === true ? ['*'] : []);
@@ -262,15 +279,17 @@ export class BrokerBackend implements ServedBackend {
       logger,
       history: this.#caseHistory(broker),
       isCopy: () => this.#isCopy,
+      rules,
     }));
+    this.#rules = rules && followerOfBroker(rules, broker, cluster?.requests, this.options);
     this.#backups = await this.#startBackups(broker, documents.builtIn);
     const nodeId = cluster?.requests.nodeId ?? 0;
     const disk = this.#diskProblems(broker, nodeId);
     registerDiskForecastMetric(broker.metrics.registry, disk);
     this.#problems = new BrokerProblems({
       retention: new RetentionProblems({
-        warnings: this.options.retentionWarnings ?? [],
-        retention: this.options.readModel?.retention ?? DEFAULT_RETENTION,
+        warnings: () => this.#ruled.retentionWarnings ?? [],
+        retention: () => this.#retention,
         readModel: this.#history?.readModel,
         runtime: SYSTEM_RUNTIME,
         logger,
@@ -281,6 +300,7 @@ export class BrokerBackend implements ServedBackend {
       certificates: this.#certificates,
       history: this.#history && new HistoryProblems(broker, this.#history, nodeId),
       disk,
+      rules: this.#rules?.reports,
       copy: this.#isCopy
         ? new CopyProblem(broker.configuration, broker.adjustableClock ?? SYSTEM_RUNTIME)
         : undefined,
@@ -299,6 +319,7 @@ export class BrokerBackend implements ServedBackend {
         connectors: this.#connectors,
         documents: storage,
         sessionSecret: () => secret.read(),
+        rules: this.#rules,
         isCopy: this.#isCopy,
         releaseCopy: () => this.#releaseCopy(broker),
         backups: () => this.#backups,
@@ -308,8 +329,9 @@ export class BrokerBackend implements ServedBackend {
       };
       handleRequests(cluster.requests, asked);
     }
-    // This wait comes after the request handlers are installed, so that brokers that start together do not deadlock waiting for
-    // each other's read models.
+    // These waits come after the request handlers are installed, so that brokers that start together do not deadlock waiting for
+    // each other's settings and read models.
+    await this.#rules?.start(this.options.stopped);
     await whileWaiting(this.#history?.start() ?? Promise.resolve(), SYSTEM_RUNTIME, () =>
       logger.info({}, 'Waiting for the read models to be checked, and completed from other replicas'),
     );
@@ -321,14 +343,14 @@ export class BrokerBackend implements ServedBackend {
   }
 
   #diskProblems(broker: Broker, nodeId: number): DiskProblems | undefined {
-    const { dataDirectory, backups, readModel, logger } = this.options;
+    const { dataDirectory, backups, logger } = this.options;
     if (dataDirectory === undefined) return undefined;
     return new DiskProblems({
       nodeId,
       dataDirectory,
       disk: () => diskOf(this.#reporting(broker)),
       usage: new DiskUsage(dataDirectory, backups && 'directory' in backups ? backups.directory : undefined),
-      retention: readModel?.retention ?? DEFAULT_RETENTION,
+      retention: () => this.#retention,
       backups,
       clock: broker.adjustableClock ?? SYSTEM_RUNTIME,
       logger,
@@ -392,41 +414,17 @@ export class BrokerBackend implements ServedBackend {
     return { host: advertisedHost ?? host, port: advertisedPort ?? COMMAND_API_PORT, version };
   }
 
-  async #joinCluster(): Promise<JoinedCluster | undefined> {
-    const { cluster, dataDirectory, readModel, documents, logger, stopped } = this.options;
-    if (cluster === undefined) return undefined;
-    if (dataDirectory === undefined) {
-      throw new Error('Several brokers need a data directory each: start without --ephemeral.');
-    }
-    const history = readModel && { dataDirectory, reservedBytes: this.#neededDiskBytes };
-    const { settings: configured, ...leadership } = cluster;
-    const settings = { ...configured, directory: join(dataDirectory, 'nats') };
-    const broker: JoiningBroker = {
-      ...this.#identity,
-      leadership,
-      fillReadModel: fillReplicaReadModel(history, logger),
-      isReadModelCaughtUp: readModel && ((partitionId) => this.#history?.isCaughtUp?.(partitionId) === true),
-      replicaProgram: replicaProgram(history),
-      logger,
-      runtime: SYSTEM_RUNTIME,
-      stopped,
-    };
-    // A single broker does not load the conversion code, which only a cluster with shared logs needs.
-    if (!sharesLogs(cluster)) {
-      const restore = (await ConfigurationFile.stored(dataDirectory))?.restore;
-      return (await import('@grevy/cluster')).joinCluster(settings, { ...broker, restore });
-    }
-    const { joinWithData } = await import('../conversion/join-with-data.js');
-    const reservedBytes = this.#neededDiskBytes;
-    return joinWithData({ dataDirectory, settings, documents, reservedBytes, logger, stopped }, broker);
-  }
-
   async #openNotifications(): Promise<ServerNotifications | undefined> {
-    const { notifications, readModel } = this.options;
+    const { notifications, readModel, rules } = this.options;
     if (notifications === undefined) return undefined;
     if (readModel === undefined) throw new Error('Notifications need the read model.');
     const { ServerNotifications } = await import('../notifications/server-notifications.js');
-    return new ServerNotifications(notifications);
+    return new ServerNotifications({
+      ...notifications,
+      get maskedVariables() {
+        return rules?.masks ?? notifications.maskedVariables;
+      },
+    });
   }
 
   #exporters(): readonly ExporterSpec[] {

@@ -4,11 +4,11 @@ import { isConditionMet } from '../../behaviours/events/conditions.js';
 import { evaluationContextOf } from '../../behaviours/variables/expressions.js';
 import { KEPT_PROPERTY_REPORT } from '../../limits.js';
 import { OMITTED } from './declared-properties.js';
-import { isOfSubscription } from './differences.js';
 import type { ElementPlan } from './element-plan.js';
 import { fingerprintOf } from './fingerprint.js';
 import type { MigrationPlan } from './migration-plan.js';
-import { tokenConflictsOf, tooLarge } from './token-conflicts/token-conflicts.js';
+import { tooLarge } from './token-conflicts/scope-conflicts.js';
+import { tokenConflictsOf } from './token-conflicts/token-conflicts.js';
 
 /** Matches texts that look like credentials. They are withheld from reports, which may end up in the logs of build pipelines. */
 const CREDENTIAL = /passw|secret|token|credential|auth|api.?key|access.?key|private.?key|:\/\/[^/\s]*@/i;
@@ -23,16 +23,12 @@ export function withReport(
   { migration, elements }: MigrationPlan,
 ): ProcessInstanceMigrationValue {
   const all = elements.flatMap(({ kept }) => kept);
-  const events = all.flatMap(({ elementId, property, kept, target }) =>
-    isOfSubscription(property) ? { elementId, property, kept, target } : [],
-  );
   const properties = value.reportsKeptProperties ? distinct(all.map(reported)) : [];
   const conflicts =
     value.reportsTokenConflicts || value.rejectsConflicts ? tokenConflictsOf(migration, elements) : undefined;
-  const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration)] : [];
+  const leftOut = properties.length > KEPT_PROPERTY_REPORT.properties ? [tooLarge(migration.target)] : [];
   return {
     ...value,
-    changedEvents: value.reportsChangedEvents ? distinct(events) : [],
     keptProperties: properties.slice(0, KEPT_PROPERTY_REPORT.properties),
     tokenConflicts: conflicts === undefined ? [] : distinct([...conflicts, ...leftOut]),
     fingerprint: conflicts === undefined ? '' : fingerprintOf(elements, conflicts),

@@ -116,6 +116,7 @@ export const CHANGE_RULES: Rules = {
     'ModifyProcessInstance',
     `POST ${INSTANCE}/modification`,
     `POST /grevy${INSTANCE}/modification`,
+    `POST /grevy${INSTANCE}/modification-dry-run`,
   ),
   ...each(
     all(onInstance(UPDATE), migratesToTarget),
@@ -149,6 +150,11 @@ export const CHANGE_RULES: Rules = {
     withCalledProcesses(onKey('elementInstanceKey', IN_INSTANCE, onProcess(UPDATE))),
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits',
     'POST /grevy/element-instances/{elementInstanceKey}/variable-edits/dry-run',
+  ),
+  // The loop may run in a calling or a called process, whose permission only the rule of the effect can check.
+  'POST /grevy/element-instances/{elementInstanceKey}/row-skip': all(
+    onKey('elementInstanceKey', IN_INSTANCE, onProcess('MODIFY_PROCESS_INSTANCE')),
+    sufficient(({ rights }) => rights.has('PROCESS_DEFINITION', 'MODIFY_PROCESS_INSTANCE')),
   ),
   'POST /element-instances/ad-hoc-activities/{adHocSubProcessInstanceKey}/activation': onKey(
     'adHocSubProcessInstanceKey',
@@ -192,6 +198,13 @@ export const CHANGE_RULES: Rules = {
     'POST /signals/broadcast',
     'POST /messages/correlation',
   ),
+  'POST /grevy/messages/request-reply': sufficient(
+    all(
+      createsAnywhere,
+      needs('PROCESS_DEFINITION', UPDATE),
+      needs('PROCESS_DEFINITION', 'READ_PROCESS_INSTANCE'),
+    ),
+  ),
   ...each(sufficient(createsAnywhere), 'EvaluateConditional', 'POST /conditionals/evaluation'),
 
   ...each(
@@ -217,7 +230,11 @@ export const CHANGE_RULES: Rules = {
     'POST /process-instances/resumption',
   ),
   'POST /process-instances/incident-resolution': all(batch('RESOLVE_INCIDENT'), selects()),
-  'POST /process-instances/modification': all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
+  ...each(
+    all(batch('MODIFY_PROCESS_INSTANCE'), selects()),
+    'POST /process-instances/modification',
+    'POST /grevy/process-instances/modification',
+  ),
   ...each(
     all(batch('DELETE_PROCESS_INSTANCE'), selects()),
     'POST /process-instances/deletion',
