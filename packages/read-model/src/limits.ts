@@ -236,6 +236,27 @@ export const MAX_INLINE_VALUE_LENGTH = 8_191;
 /** The number of leading characters of a variable's value that are indexed. */
 export const INDEXED_VALUE_LENGTH = 64;
 
+/** The most variables in one row of `variableDocuments`. The entries of stored pages rely on this number. */
+export const MEMBERS_PER_DOCUMENT = 32;
+
+/** A longer value gets a row of its own, because reading any member of a document reads them all. */
+export const MAX_MEMBER_LENGTH = 1_000;
+
+/**
+ * A partition indexes the values of its documents when it has this many unindexed members. A search scans those, and reads at
+ * least one page of each block.
+ */
+export const MEMBERS_PER_BLOCK = 32_000;
+
+/** A page of the index of members ends after this many characters, so that it usually fits into one page of SQLite. */
+export const MAX_VALUE_PAGE_LENGTH = 3_600;
+
+/** The most ranges of values with which SQL compares each page. More ranges are replaced by one that covers them all. */
+export const MAX_COMPARED_RANGES = 32;
+
+/** A search for variables by name alone uses the index of members only if the name has at most this many pages. */
+export const MAX_PAGES_OF_RARE_NAME = 100;
+
 /**
  * The indexes of variable values are divided into blocks, so that the pages being written fit into the cache. This is the minimum
  * number of variables in a block.

@@ -50,8 +50,8 @@ tableTest([
   database.exec('DELETE FROM largeValues WHERE key > 1');
   while (releaseFreePages(database));
 
-  // Each empty table and index takes a page, which is about 900 kB together.
-  expect(bytes()).toBeLessThan(1_100_000);
+  // Each empty table and index takes a page, which is about 1 MB together.
+  expect(bytes()).toBeLessThan(1_200_000);
   expect(database.prepare('SELECT length(value) AS length FROM largeValues').all()).toEqual([
     { length: 100_000 },
   ]);

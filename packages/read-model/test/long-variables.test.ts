@@ -18,7 +18,8 @@ it('keeps no long value in memory, and still has its former value when it change
   const [long, short] = ['long', 'short'].map((name) =>
     scenario.engine.records.find(({ value }) => value.name === name),
   );
-  scenario.catchUp();
+  // The variables come one by one, because the members of a document are never kept in memory.
+  scenario.catchUp(scenario.engine.records);
   const { variables } = scenario.projection.tables;
   expect([variables.isCached(long.key), variables.isCached(short.key)]).toEqual([false, true]);
 

@@ -76,6 +76,7 @@ function project(
 
 function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
   const rows = `SELECT 1 FROM processInstances WHERE key = ?1 UNION ALL SELECT 1 FROM variables WHERE instance = ?1
+    UNION ALL SELECT 1 FROM variableDocuments WHERE instance = ?1
     UNION ALL SELECT 1 FROM elementInstances WHERE instance = ?1 UNION ALL SELECT 1 FROM jobs WHERE instance = ?1`;
   return database.prepare(rows).get(processInstanceKey) !== undefined;
 }

@@ -56,7 +56,7 @@ export class Scenario {
   }
 
   /** Writes what the engine has written since the last time. */
-  catchUp(records: readonly AnyRecord[] = this.engine.records): void {
+  catchUp(records: readonly AnyRecord[] = this.engine.storedRecords): void {
     for (const record of records) this.projection.apply(record);
     this.projection.write();
   }

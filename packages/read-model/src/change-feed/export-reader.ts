@@ -83,11 +83,12 @@ export class ExportReader {
    * the last rows.
    */
   copiedRows({ table, afterKey }: CopyCursor, maxKeys: number) {
-    const { table: source, keyColumn, isDeployed }: TableExport = EXPORTED_TABLES[table];
+    const { table: source, keyColumn, isDeployed, reads }: TableExport = EXPORTED_TABLES[table];
     const lowest = isDeployed ? 0 : makeKey(this.partitionId, 0);
     const highest = isDeployed ? Number.MAX_SAFE_INTEGER : makeKey(this.partitionId, MAX_KEY_COUNTER);
     const keys = this.#keys(
-      `SELECT DISTINCT ${keyColumn} AS key FROM ${source} WHERE ${keyColumn} BETWEEN ? AND ? ORDER BY 1 LIMIT ?`,
+      reads?.keysBetween ??
+        `SELECT DISTINCT ${keyColumn} AS key FROM ${source} WHERE ${keyColumn} BETWEEN ? AND ? ORDER BY 1 LIMIT ?`,
       Math.max(afterKey + 1, lowest),
       highest,
       maxKeys,
@@ -138,11 +139,9 @@ export class ExportReader {
 
   #maskableKeys(description: TableExport, instances: readonly number[] = []): readonly number[] {
     if (!('mask' in description) || instances.length === 0) return [];
-    const { table, keyColumn } = description;
-    return this.#keys(
-      `SELECT DISTINCT ${keyColumn} AS key FROM ${table} WHERE instance IN (SELECT value FROM json_each(?))`,
-      JSON.stringify(instances),
-    );
+    const { table, keyColumn, reads } = description;
+    const rows = reads?.ofInstances ?? `${table} WHERE instance IN (SELECT value FROM json_each(?))`;
+    return this.#keys(`SELECT DISTINCT ${keyColumn} AS key FROM ${rows}`, JSON.stringify(instances));
   }
 
   *#rows(table: ExportedTable, keys: readonly number[], selection: Selection = 'all'): Generator<RowBatch> {
@@ -220,13 +219,15 @@ export class ExportReader {
 function selectOf({
   table,
   keyColumn,
+  reads,
   joins = '',
   only = 'true',
   isIncomplete = '0',
   columns,
 }: TableExport): string {
+  const rows = reads?.withKeys ?? `json_each(?) k CROSS JOIN ${table} r ON r.${keyColumn} = k.value`;
   return `SELECT json_group_array(json_array(${Object.values(columns).join(', ')})) AS json, max(${isIncomplete}) AS isIncomplete
-    FROM json_each(?) k CROSS JOIN ${table} r ON r.${keyColumn} = k.value ${joins} WHERE ${only}`;
+    FROM ${rows} ${joins} WHERE ${only}`;
 }
 
 /** Parses the rows of a `RowBatch` of the kind `text`. */

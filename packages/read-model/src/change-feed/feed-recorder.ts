@@ -120,8 +120,9 @@ function unwrittenKeys(tables: Tables, kind: ChangedKind): Iterable<number> {
       return [];
     case 'processInstances':
       return new Set([...tables.processInstances.unwrittenKeys(), ...tables.takenFlows.unwrittenInstances()]);
-    case 'elementInstances':
     case 'variables':
+      return [...tables.documents.unwrittenKeys(), ...tables.variables.unwrittenKeys()];
+    case 'elementInstances':
     case 'jobs':
     case 'incidents':
     case 'userTasks':

@@ -7,14 +7,14 @@ import { InstanceMasks } from '../masking/instance-masks.js';
 import type { MaskedNames } from '../masking/masked-names.js';
 import { WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';
+import { variableWithKey } from '../storage/variables/relations.js';
 import type { FeedStep } from './change-feed.js';
 
 /** Selects the values that the variable `?1` has had after the position `?2`. */
 const NEW_VALUES = `
-  SELECT instance, n.name, w.value FROM variables v CROSS JOIN names n ON n.id = v.name CROSS JOIN (
-    SELECT coalesce(${WHOLE_VALUE}, value) AS value FROM variables WHERE key = ?1
-    UNION ALL SELECT value FROM formerValues WHERE variable = ?1 AND since > ?2) w
-  WHERE v.key = ?1`;
+  SELECT instance, n.name, w.value FROM ${variableWithKey('?1', 'v')} CROSS JOIN names n ON n.id = v.name CROSS JOIN (
+    SELECT coalesce(${WHOLE_VALUE}, value) AS value FROM ${variableWithKey('?1')}
+    UNION ALL SELECT value FROM formerValues WHERE variable = ?1 AND since > ?2) w`;
 
 /**
  * SQL that finds the process and decision models that a call hierarchy has used for the first time after the log position `?3`.

@@ -34,6 +34,15 @@ export interface TableExport<Column extends string = string> {
    */
   readonly table: string;
   readonly keyColumn: string;
+  /** The SQL that replaces the usual reads of `table`, if that does not have all rows. */
+  readonly reads?: {
+    /** The rows `r` whose keys are in the JSON list `?`. */
+    readonly withKeys: string;
+    /** The rows of the process instances in the JSON list `?1`. */
+    readonly ofInstances: string;
+    /** Selects the first `?3` keys from `?1` to `?2`. */
+    readonly keysBetween: string;
+  };
   /** Whether the rows describe deployed resources, which every partition has. */
   readonly isDeployed?: true;
   readonly joins?: string;

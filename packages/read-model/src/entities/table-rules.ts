@@ -3,6 +3,7 @@ import { CHANGE_FEED_OLDER_ROWS, CHANGE_FEED_RETENTION } from '../change-feed/ta
 import { type MergeRule, type MergeRules, PRESENT } from '../restoring/restoring.js';
 import { DEPLOYED, isInNoneOf, type TableRule, type TableRules } from '../retention/table-rule.js';
 import type { SharedTables } from '../storage/shared-rows.js';
+import { isUnusedName } from '../storage/variables/relations.js';
 import { ALL_ENTITIES } from './entities.js';
 
 const SHARED_RETENTION: TableRules<SharedTables> = {
@@ -10,7 +11,7 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
     partition: null,
     unused: {
       id: 'id',
-      condition: isInNoneOf('names.id', 'variables.name', 'jobs.type', 'jobActivations.type'),
+      condition: `${isInNoneOf('names.id', 'jobs.type', 'jobActivations.type')} AND ${isUnusedName('names.id')}`,
     },
   },
   actors: {
@@ -19,9 +20,12 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
       id: 'id',
       condition: 'true',
       // The tables that are scanned to find out whether any row still refers to an actor (a user or client). Updating a variable
-      // moves its reference from `variables` to `formerValues`. They must be scanned in this order, or the scan could miss a
+      // moves its reference from `variableDocuments` to `variables` to `formerValues`. They must be scanned in this order, or the scan could miss a
       // reference that moves meanwhile.
-      references: ['commands', 'auditLog', 'variables', 'formerValues'].map((table) => [table, 'actor']),
+      references: ['commands', 'auditLog', 'variableDocuments', 'variables', 'formerValues'].map((table) => [
+        table,
+        'actor',
+      ]),
     },
   },
   sweepMarks: { partition: null, kept: 'Each sweep removes its marks.' },

@@ -10,7 +10,7 @@ import type {
   ExporterLogger,
   ScheduledTask,
 } from '@grevy/exporter-api';
-import { type AnyRecord, expandDocuments } from '@grevy/protocol';
+import { type AnyRecord, lastPositionOf } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { staggerMs, SYSTEM_RUNTIME } from '@grevy/runtime';
 import type { BroadcastChannel } from 'node:worker_threads';
@@ -71,7 +71,7 @@ export default class ReadModelExporter implements Exporter {
 
   /** Projects several records at once. The broker passes a whole batch of the log whenever it can. */
   project(records: readonly AnyRecord[], lagRecords = 0): void {
-    this.#open?.project(expandDocuments(records), lagRecords);
+    this.#open?.project(records, lagRecords);
   }
 
   close(): void {
@@ -130,7 +130,7 @@ class OpenReadModel {
     this.#file.block.noteLag(lagRecords);
     try {
       for (const record of records) {
-        if (record.position <= this.#projection.position) continue;
+        if (lastPositionOf(record) <= this.#projection.position) continue;
         this.#projection.apply(record);
         this.#cleaning?.cleanup.observe(record);
       }

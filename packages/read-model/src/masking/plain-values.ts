@@ -13,6 +13,7 @@ import { RESULT_LIMIT_BYTES, ResultTooLargeError } from '../result-size.js';
 import { type Columns, manyRows, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { TERMINATED } from '../storage/states.js';
+import { rowsByInstance, variablesOf } from '../storage/variables/relations.js';
 import { isConnectorError } from './error-sentences.js';
 import type { MaskedNames } from './masked-names.js';
 
@@ -44,7 +45,7 @@ const PLAIN_INSTANCES = `FROM (
     AND NOT EXISTS (SELECT 1 FROM instanceRestarts WHERE instance = i.key) AND (i.parent IS NOT NULL
     OR NOT EXISTS (SELECT 1 FROM processInstances WHERE root = coalesce(i.root, i.key) AND +state = ${TERMINATED}))`;
 
-const VARIABLES = `json_each(?1) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value`;
+const IS_LISTED = 'IN (SELECT value FROM json_each(?1))';
 
 const VALUE_COLUMNS: Columns<ValueRow> = {
   instance: 'w.instance',
@@ -58,9 +59,9 @@ const VALUE_COLUMNS: Columns<ValueRow> = {
  * @param mayBeMasked builds the SQL condition for such a value, given the alias of the table that holds it
  */
 const valuesWhere = (mayBeMasked: (row: string) => string) => `FROM (
-    SELECT v.instance, v.name, v.value, v.isTruncated FROM ${VARIABLES} WHERE ${mayBeMasked('v')}
-    UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${VARIABLES} CROSS JOIN formerValues f ON f.variable = v.key
-    WHERE ${mayBeMasked('f')}) w
+    SELECT v.instance, v.name, v.value, v.isTruncated FROM ${variablesOf(IS_LISTED, 'v')} WHERE ${mayBeMasked('v')}
+    UNION ALL SELECT v.instance, v.name, f.value, f.isTruncated FROM ${rowsByInstance('v')} CROSS JOIN formerValues f ON f.variable = v.key
+    WHERE v.instance ${IS_LISTED} AND ${mayBeMasked('f')}) w
   CROSS JOIN names n ON n.id = w.name LIMIT ${MAX_PLAIN_VALUE_ROWS + 1}`;
 
 /**

@@ -23,6 +23,8 @@ const OTHER_IMPORTED_TABLES: readonly string[] = [
   'messageBusinessIds',
   'importParts',
   'documentReferences',
+  'valuePages',
+  'valueBlocks',
 ];
 
 /** Removes the imported rows. It must run inside a transaction, after all earlier rows of the partition have been written. */

@@ -6,7 +6,7 @@
  *     that comes again changes nothing.
  *  2. Each counter equals the number of rows that it counts.
  */
-import type { AnyRecord } from '@grevy/protocol';
+import { type AnyRecord, expandDocument, isDocumentCreated, lastPositionOf } from '@grevy/protocol';
 import { FeedRecorder, type RecordedWrite } from '../change-feed/feed-recorder.js';
 import { advanceDocumentScan } from '../entities/document-references/restoring.js';
 import { completesStoredParts } from '../entities/imports/projection.js';
@@ -131,7 +131,12 @@ export class Projection {
 
   /** Applies the next record. A record that was applied before is ignored. */
   apply(record: AnyRecord): void {
-    if (record.position <= this.#position) return;
+    if (record.position <= this.#position) {
+      // The first members of a document may have been applied one by one.
+      if (isDocumentCreated(record) && lastPositionOf(record) > this.#position)
+        for (const member of expandDocument(record)) this.apply(member);
+      return;
+    }
     // A new partition stores its progress row before it looks up the id of any name. The cleanup that deletes unused ids waits
     // only for partitions that have such a row. Without the row, it could delete an id that this partition is about to use.
     if (this.#position === 0) this.#storeProgress(this.#purgeId, 0);
@@ -140,7 +145,7 @@ export class Projection {
     } else if (!this.#isBehindPurge) {
       this.#project(record);
     }
-    this.#position = record.position;
+    this.#position = lastPositionOf(record);
     this.#recordTimeMs = record.timestamp;
     this.#feed.observe(record.timestamp);
   }

@@ -30,6 +30,7 @@ import { CounterTable } from '../storage/counter-table.js';
 import { Dictionary } from '../storage/dictionary.js';
 import { RowTable, type StoredRow, type TableDescription } from '../storage/row-table.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
+import { VariableDocuments } from '../storage/variables/variable-documents.js';
 import { Changes } from './changes.js';
 import { PendingStatements } from './pending-statements.js';
 
@@ -79,6 +80,7 @@ export class Tables extends TableList {
     isFinished: ({ instance, value }: VariableRow): boolean =>
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance),
   });
+  readonly documents = this.add(new VariableDocuments(this.database, this.partitionId));
   readonly incidents = this.rows(INCIDENTS_TABLE);
   readonly jobs = this.rows(JOBS_TABLE);
   readonly userTasks = this.rows(USER_TASKS_TABLE);
@@ -145,6 +147,7 @@ export class Tables extends TableList {
       this.processInstances.unwritten +
       this.elementInstances.unwritten +
       this.variables.unwritten +
+      this.documents.unwritten +
       this.jobs.unwritten +
       this.userTasks.unwritten +
       this.messages.unwritten +

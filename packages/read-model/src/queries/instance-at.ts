@@ -6,6 +6,7 @@ import { READ_INSTANCES } from '../search/permissions.js';
 import { type Columns, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { LIFE_STATES } from '../storage/states.js';
+import { VARIABLE_ROWS, variablesOf } from '../storage/variables/relations.js';
 import { positionsOf } from './instance-positions.js';
 import { askOwnerOfInstance, maskForInstance, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf, keyTextOf } from './result-rows.js';
@@ -55,9 +56,9 @@ const FLOWS: Rows<{ elementId: string }> = {
 const VARIABLES: Rows<{ key: number; scope: number; name: string; value: string }> = {
   columns: { key: 'v.key', scope: 'coalesce(scope, instance)', name: 'n.name', value: 'value' },
   rest: `FROM (
-    SELECT key, instance, scope, name, value FROM variables WHERE instance = :instance AND since <= :position
+    SELECT key, instance, scope, name, value FROM ${variablesOf('= :instance')} WHERE since <= :position
     UNION ALL
-    SELECT v.key, instance, scope, name, f.value FROM variables v JOIN formerValues f ON f.variable = v.key
+    SELECT v.key, instance, scope, name, f.value FROM ${VARIABLE_ROWS} v JOIN formerValues f ON f.variable = v.key
     WHERE instance = :instance AND v.since > :position AND f.since = (
       SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= :position)
   ) v JOIN names n ON n.id = v.name

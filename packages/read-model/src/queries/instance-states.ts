@@ -8,6 +8,7 @@ import { READ_INSTANCES } from '../search/permissions.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
+import { variablesOf } from '../storage/variables/relations.js';
 import { tokensOf } from './instance-tokens.js';
 import { openLinksOf } from './open-links.js';
 import type { QueryDefinition } from './query-definition.js';
@@ -58,8 +59,8 @@ const INSTANCES = `
     (SELECT group_concat(json_array(n.name, s.element,
         iif(v.scope IS NULL AND v.value GLOB '{*' AND n.name IN (SELECT value FROM json_each(?3)),
           iif(v.isTruncated, coalesce((SELECT value FROM largeValues WHERE key = v.key), ''), v.value), substr(v.value, 1, 1))), char(10))
-      FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
-      WHERE ${IS_READ} AND v.instance = p.key AND +n.name IN (SELECT value FROM json_each(?2))
+      FROM ${variablesOf('= p.key', 'v')} CROSS JOIN names n ON n.id = v.name LEFT JOIN elementInstances s ON s.key = v.scope
+      WHERE ${IS_READ} AND +n.name IN (SELECT value FROM json_each(?2))
         AND (v.scope IS NULL OR s.state = ${ACTIVE}) AND ${isNotDropped('v')}) AS variables
   FROM json_each(?1) k CROSS JOIN processInstances p ON p.key = k.value`;
 

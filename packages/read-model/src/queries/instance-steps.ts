@@ -5,6 +5,7 @@ import { MAX_POINT_IN_TIME_ENTRIES } from '../limits.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { type Columns, rowsOfText, textOfManyRows } from '../storage/many-rows.js';
 import type { Database } from '../storage/sqlite.js';
+import { VARIABLE_ROWS, variablesOf } from '../storage/variables/relations.js';
 import {
   type AboutInstance,
   askOwnerOfInstance,
@@ -55,9 +56,9 @@ const STEPS = `
       FROM incidents ${OF_INSTANCE} AND until IS NOT NULL
     UNION ALL SELECT f.since, failedMs, 'JOB_FAILED', elementInstance, element, NULL, message, f.retries
       FROM jobs JOIN jobFailures f ON f.job = jobs.key ${OF_INSTANCE}
-    UNION ALL SELECT since, changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL FROM variables ${OF_INSTANCE}
+    UNION ALL SELECT since, changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL FROM ${variablesOf('= ?1')} ${OF_INSTANCE}
     UNION ALL SELECT f.since, f.changedMs, 'VARIABLE_SET', scope, NULL, name, NULL, NULL
-      FROM variables v JOIN formerValues f ON f.variable = v.key ${OF_INSTANCE}
+      FROM ${VARIABLE_ROWS} v JOIN formerValues f ON f.variable = v.key ${OF_INSTANCE}
       ) steps ${ORDER} LIMIT ${MAX_POINT_IN_TIME_ENTRIES + 1}) steps
   LEFT JOIN elements e ON e.id = element ${ORDER}`;
 

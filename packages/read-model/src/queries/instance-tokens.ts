@@ -5,6 +5,7 @@ import { isNotDropped } from '../entities/variables/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
+import { variablesOf } from '../storage/variables/relations.js';
 import { openLinksOf } from './open-links.js';
 import { type AboutInstances, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isVisible, keyOf } from './result-rows.js';
@@ -54,8 +55,8 @@ const TOKENS = `
   ORDER BY key NULLS LAST`;
 
 const NAMES = `
-  SELECT v.scope, json_group_array(n.name) AS names FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
-  WHERE v.instance = ? AND (v.scope IS NULL OR (SELECT state FROM elementInstances i WHERE i.key = v.scope) = ${ACTIVE})
+  SELECT v.scope, json_group_array(n.name) AS names FROM ${variablesOf('= ?1', 'v')} CROSS JOIN names n ON n.id = v.name
+  WHERE (v.scope IS NULL OR (SELECT state FROM elementInstances i WHERE i.key = v.scope) = ${ACTIVE})
     AND ${isNotDropped('v')}
   GROUP BY v.scope`;
 

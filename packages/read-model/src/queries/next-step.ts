@@ -22,6 +22,7 @@ import { narrowedToProcessesWith } from '../search/permissions.js';
 import { find } from '../search/search.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { ACTIVE, COMPLETED, type UnknownOutcome } from '../storage/states.js';
+import { variablesOf } from '../storage/variables/relations.js';
 import {
   INCIDENTS,
   isBehind,
@@ -208,7 +209,7 @@ function variablesIn(
 ): readonly WholeVariable[] {
   if (names.length === 0) return [];
   const keys = scopes.flatMap(({ processInstanceKey, elementInstanceKey }) => {
-    const sql = `SELECT key FROM variables INDEXED BY variablesByInstance WHERE instance = ? AND ${effectiveIn(elementInstanceKey).sql}
+    const sql = `SELECT key FROM ${variablesOf('= ?1')} WHERE ${effectiveIn(elementInstanceKey).sql}
       AND ${isNotDropped('variables')} AND name IN (SELECT n.id FROM json_each(?) wanted CROSS JOIN names n ON n.name = wanted.value)`;
     return keysOf(database, sql, [keyOf(processInstanceKey), JSON.stringify(names)]);
   });

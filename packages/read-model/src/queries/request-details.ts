@@ -11,6 +11,7 @@ import { isNotDropped } from '../entities/variables/row.js';
 import { MAX_ELEMENTS_OF_REQUEST, MAX_STEPS_OF_REQUEST } from '../limits.js';
 import type { Database, Statement } from '../storage/sqlite.js';
 import { ACTIVE } from '../storage/states.js';
+import { variablesOf } from '../storage/variables/relations.js';
 import { keyTextOf } from './result-rows.js';
 
 export interface FoundStep extends RequestStep {
@@ -50,8 +51,8 @@ const ACTIVE_ELEMENTS = `
  * started the instance, who must not see data such as a worker's `apiKey`.
  */
 const CASE_VARIABLES = `
-  SELECT n.name, v.value, v.scope FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
-  WHERE v.instance = ? AND (n.name = '${DISPLAY_NAME}' OR v.scope IS NULL AND NOT v.isTruncated AND v.since > 0 AND v.since < ?)
+  SELECT n.name, v.value, v.scope FROM ${variablesOf('= ?1', 'v')} CROSS JOIN names n ON n.id = v.name
+  WHERE (n.name = '${DISPLAY_NAME}' OR v.scope IS NULL AND NOT v.isTruncated AND v.since > 0 AND v.since < ?)
     AND ${isNotDropped('v')}
   ORDER BY v.key`;
 

@@ -11,6 +11,7 @@ import { MAX_PAST_STEPS_OF_REQUEST, MAX_SUBMITTED_LENGTH, MAX_SUBMITTED_VARIABLE
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../search/variable-value.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTOR_KINDS, COMPLETED } from '../storage/states.js';
+import { rowsByInstance, variablesOf } from '../storage/variables/relations.js';
 import { dateOf, keyTextOf } from './result-rows.js';
 
 export interface FoundHistory extends Omit<RequestHistory, 'timeline'> {
@@ -31,10 +32,10 @@ const TREE = 'WITH tree AS (SELECT key FROM processInstances WHERE key = ?1 OR r
  */
 const SUBMITTED = `
   SELECT n.name, w.value, w.whole FROM (
-    SELECT key, name, value, ${WHOLE_VALUE} AS whole, actor FROM variables INDEXED BY variablesByInstance
-    WHERE instance = ?1 AND scope IS NULL AND since > 0 AND since < ?2
+    SELECT key, name, value, ${WHOLE_VALUE} AS whole, actor FROM ${variablesOf('= ?1')}
+    WHERE scope IS NULL AND since > 0 AND since < ?2
     UNION ALL SELECT v.key, v.name, former.value, ${WHOLE_FORMER_VALUE}, former.actor
-    FROM variables v INDEXED BY variablesByInstance CROSS JOIN formerValues former ON former.variable = v.key
+    FROM ${rowsByInstance('v')} CROSS JOIN formerValues former ON former.variable = v.key
     WHERE v.instance = ?1 AND v.scope IS NULL AND former.since > 0 AND former.since < ?2) w
   CROSS JOIN names n ON n.id = w.name CROSS JOIN actors a ON a.id = w.actor
   WHERE iif(?3 IS NULL, a.kind IN (${USER}, ${ACTOR_KINDS.indexOf('CLIENT')}), a.kind = ${USER} AND a.name = ?3)

@@ -7,6 +7,7 @@ import { type Page, QueryError, type Row, type SortField } from '../query.js';
 import { countOf } from '../search/count.js';
 import { dateText } from '../search/field.js';
 import { matchingCondition } from '../search/matching.js';
+import { rowsWithKeys } from '../search/rows.js';
 import type { Searchable } from '../search/searchable.js';
 import { HOUR_MS } from '../storage/column-values.js';
 import { manyRows, pageOfRows } from '../storage/many-rows.js';
@@ -80,7 +81,7 @@ export function exists(database: Database, entity: Searchable, key: string, acce
   const all = matchingCondition(database, entity, { kind: 'all', filters: [] }, access);
   return (
     database
-      .prepare(`SELECT 1 FROM ${entity.table} WHERE key = ? AND ${all.sql}`)
+      .prepare(`SELECT 1 FROM ${rowsWithKeys(entity, 'SELECT ? AS wanted')} WHERE ${all.sql}`)
       .get(keyOf(key), ...all.parameters) !== undefined
   );
 }

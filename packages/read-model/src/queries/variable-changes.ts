@@ -5,6 +5,7 @@ import type { FormerValueRow, VariableRow } from '../entities/variables/row.js';
 import { HIDDEN } from '../masking/masked-names.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
+import { variableWithKey } from '../storage/variables/relations.js';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from './actor.js';
 import type { QueryDefinition } from './query-definition.js';
 import { dateOf, isVisible, keyOf, keyTextOf } from './result-rows.js';
@@ -40,7 +41,7 @@ export function variableChanges(
 ): readonly VariableChange[] {
   const key = keyOf(variableKey);
   const variable = database
-    .prepare<Pick<VariableRow, 'instance'>>('SELECT instance FROM variables WHERE key = ?')
+    .prepare<Pick<VariableRow, 'instance'>>(`SELECT instance FROM ${variableWithKey('?')}`)
     .get(key);
   if (variable === undefined || !isVisible(database, keyTextOf(variable.instance), access)) return [];
   // The job that changed the variable may belong to another process instance, such as the parent or the sender of a signal. The
@@ -63,7 +64,7 @@ export function changeRowsOf(database: Database, key: number, limit: number): re
   return database
     .prepare<ChangeRow>(
       `SELECT changes.*, n.name AS jobType, jobs.instance AS jobInstance, ${ACTOR_COLUMNS} FROM (
-         SELECT ${CHANGE} FROM variables WHERE key = ? UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
+         SELECT ${CHANGE} FROM ${variableWithKey('?')} UNION ALL SELECT ${CHANGE} FROM formerValues WHERE variable = ?
          ORDER BY since DESC LIMIT ?) changes
        ${JOIN_ACTOR} LEFT JOIN jobs ON jobs.key = changes.job LEFT JOIN names n ON n.id = jobs.type ORDER BY since DESC`,
     )

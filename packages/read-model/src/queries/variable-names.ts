@@ -4,13 +4,16 @@ import { isNotDropped } from '../entities/variables/row.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import { IS_READ } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import { MEMBERS, rowsByInstance } from '../storage/variables/relations.js';
 import { type AboutDefinition, hasNoValues, type QueryDefinition } from './query-definition.js';
 import { isDefinitionVisible, keyOf } from './result-rows.js';
 
-const NAMES = `
-  SELECT name FROM names WHERE id IN (
-    SELECT v.name FROM processInstances i CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = i.key
-    WHERE ${IS_READ} AND i.definition = ? AND ${isNotDropped('v')})`;
+const namesIn = (
+  variables: string,
+) => `SELECT v.name FROM processInstances i CROSS JOIN ${variables} ON v.instance = i.key
+  WHERE ${IS_READ} AND i.definition = ?1 AND ${isNotDropped('v')}`;
+
+const NAMES = `SELECT name FROM names WHERE id IN (${namesIn(rowsByInstance('v'))} UNION ALL ${namesIn(`${MEMBERS} v`)})`;
 
 export const VARIABLE_NAMES: QueryDefinition<AboutDefinition, readonly string[]> = {
   permission: READ_INSTANCES,

@@ -1,6 +1,7 @@
 /** Collects the process instances that one transaction removes. A search may wait for that transaction, so its rows are bounded. */
 import { BYTES_PER_REMOVED_ROW, INSTANCES_PER_CLEANUP, ROWS_PER_REMOVAL } from '../limits.js';
 import type { Tables } from '../projection/tables.js';
+import { variablesOf } from '../storage/variables/relations.js';
 
 /**
  * Returns SQL that counts rows, weighted by their size. A row with a long text counts as several rows, because deleting it
@@ -20,7 +21,7 @@ const SIZES = {
         + total((SELECT ${rowsWith('octet_length(value)')} FROM formerValues WHERE variable = v.key))
         + total(iif(isTruncated, (SELECT ${rowsWith('octet_length(value)')} FROM largeValues WHERE key = v.key)
           + (SELECT ${rowsWith('octet_length(item)')} FROM listItems WHERE variable = v.key), 0))
-      FROM variables v WHERE instance = ?1) AS size`,
+      FROM ${variablesOf('= ?1', 'v')}) AS size`,
   audit: 'SELECT 1 + count(*) AS size FROM auditLog WHERE instance = ?1',
 };
 

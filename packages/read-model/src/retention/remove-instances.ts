@@ -46,6 +46,7 @@ export function removeInstances(
     tables.elementInstances.forget(element.key);
   }
   tables.takenFlows.forget(list);
+  tables.documents.unindex(list);
   keepAuditEntries(tables, instances, deletedMs);
   for (const { sql, parameters } of callerStatements(database, list, isErasure))
     statements.add(sql, ...parameters);

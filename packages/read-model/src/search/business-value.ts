@@ -13,6 +13,7 @@ import { AFTER_NUMBERS, FIRST_OF_NUMBERS, IS_NUMERIC, NUMERIC_VALUE } from '../s
 import type { NameRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { inAnyBlock } from '../storage/value-blocks.js';
+import { rangeOfNumbers } from '../storage/variables/page-entries.js';
 import type { Condition } from './field.js';
 import { mayContain, patternCondition } from './pattern.js';
 import type { Searchable } from './searchable.js';
@@ -22,6 +23,7 @@ import { equalDates, type ValueMatch, withExactNumber } from './value-match.js';
 import { NUMBER, storedText } from './value-spellings.js';
 import {
   beginsWith,
+  between,
   broad,
   idOfName,
   INDEXED_VALUE,
@@ -178,8 +180,9 @@ function ordered(operator: string, bound: string, isMet: Condition): readonly Co
     parameters: [bound],
   });
   const inStrings = between(`"${FIRST_OF_NUMBERS}`, `"${AFTER_NUMBERS}`);
+  const ranges = [rangeOfNumbers(operator.startsWith('>') ? 'above' : 'below', Number(bound))];
   return [
-    join([{ sql: IS_NUMERIC, parameters: [], isNumericRange: true }, compared(NUMERIC_VALUE)], 'AND'),
+    join([{ sql: IS_NUMERIC, parameters: [], isNumericRange: true, ranges }, compared(NUMERIC_VALUE)], 'AND'),
     join([inStrings, compared(`CAST(substr(${INDEXED_VALUE}, 2) AS NUMERIC)`), isMet], 'AND'),
   ];
 }
@@ -200,10 +203,6 @@ function dateRanges(dates: readonly WrittenTime[], operator: string): readonly C
       return between(separator === '-' ? '"0' : ofYear(last), `"${last}\u{10ffff}`);
     return between(`"${first}`, `"${last}\u{10ffff}`);
   });
-}
-
-function between(first: string, after: string): Condition {
-  return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: [first, after] };
 }
 
 function inStructure(bracket: string, fields: ValueMatch['fields'], comparison: Comparison): Condition {

@@ -4,9 +4,17 @@
  */
 import { COMMAND_RESULTS } from '../entities/commands/row.js';
 import { isNotDropped } from '../entities/variables/row.js';
-import { isReadFrom } from '../storage/long-search.js';
+import { IS_PASSED, isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { ACTIVE, TERMINATED } from '../storage/states.js';
+import {
+  MEMBERS,
+  rowsByInstance,
+  rowsByValue,
+  selectMembers,
+  selectMembersByValue,
+  unionOf,
+} from '../storage/variables/relations.js';
 import type { Condition } from './field.js';
 import { NEVER, tried } from './sql-conditions.js';
 
@@ -41,31 +49,39 @@ const IS_IN_CURRENT_SCOPE = `${isNotDropped('variables')} AND (variables.scope I
   WHERE ${isReadFrom('holder')} AND holder.key = variables.scope
   AND (holder.state = ${ACTIVE} OR (${ENDED_WITH_INSTANCE}))))`;
 
-export const OWN_VARIABLE = `
-  SELECT 1 FROM variables own INDEXED BY variablesByInstance
-  WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL
-  AND ${isNotDropped('own')}`;
+/** Returns the condition that the process instance itself has a variable `own` with the name of the local variable `found`. */
+export function hasOwnVariable(condition = 'true'): string {
+  const existsIn = (from: string) => `EXISTS (SELECT 1 FROM ${from}
+    WHERE ${isReadFrom('own')} AND own.instance = found.instance AND own.name = found.localName AND own.scope IS NULL
+    AND ${isNotDropped('own')} AND ${condition})`;
+  return `(${existsIn(`${MEMBERS} own`)} OR ${existsIn(rowsByInstance('own'))})`;
+}
 
 /** The condition that a row of `variables` is current, by the same rule as `currentOwners`. */
 export const IS_CURRENT_VARIABLE = `(${IS_IN_CURRENT_SCOPE} AND (variables.scope IS NULL OR NOT EXISTS (
-  SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE EXISTS (${OWN_VARIABLE}))))`;
+  SELECT 1 FROM (SELECT variables.instance AS instance, variables.name AS localName) found WHERE ${hasOwnVariable()})))`;
 
 /**
  * Returns SQL that selects the keys of the process instances with a matching variable, as the column `instance` and possibly with
  * duplicates. A local variable counts while its element is active, unless the process instance itself has a variable of that
  * name.
- * @param variable a condition on the rows of `variables`
- * @param from the table `variables`, optionally with an INDEXED BY clause
+ * @param variables the SQL that follows FROM, which ends with a WHERE clause
  */
-export function currentOwners(variable: Condition, from = 'variables'): Condition {
+export function currentOwners(variables: Condition): Condition {
   // DISTINCT merges the equally named local variables of a multi-instance activity. Without it, the NOT EXISTS below would scan
   // the instance's variables once for each iteration.
-  const found = `SELECT DISTINCT instance, iif(scope IS NULL, NULL, name) AS localName FROM ${from}
-    WHERE ${variable.sql} AND ${IS_IN_CURRENT_SCOPE}`;
+  const found = `SELECT DISTINCT instance, iif(scope IS NULL, NULL, name) AS localName FROM ${variables.sql}
+    AND ${IS_IN_CURRENT_SCOPE}`;
   return {
-    sql: `SELECT instance FROM (${found}) found WHERE localName IS NULL OR NOT EXISTS (${OWN_VARIABLE})`,
-    parameters: variable.parameters,
+    sql: `SELECT instance FROM (${found}) found WHERE localName IS NULL OR NOT ${hasOwnVariable()}`,
+    parameters: variables.parameters,
   };
+}
+
+/** Like `currentOwners`, for the variables that meet a condition, in the order in which the indexes of values have them. */
+export function ownersByValue(variable: Condition): Condition {
+  const rows = { ...variable, sql: `${rowsByValue(variable)} WHERE ${IS_PASSED} AND ${variable.sql}` };
+  return unionOf(currentOwners(rows), selectMembersByValue('instance', variable));
 }
 
 /**
@@ -91,6 +107,9 @@ export function isListedOwner(database: Database, { sql, parameters }: Condition
 export function hasCurrentVariable({ sql, parameters, isBroad = false }: Condition): Condition {
   if (sql === NEVER.sql) return NEVER;
   const ofInstance = `${isReadFrom('variables')} AND instance = processInstances.key AND ${sql}`;
-  const owners = currentOwners({ sql: ofInstance, parameters }, 'variables INDEXED BY variablesByInstance');
-  return { ...tried(`(${owners.sql})`, parameters), isBroad };
+  const owners = unionOf(
+    selectMembers('instance', { sql: ofInstance, parameters }),
+    currentOwners({ sql: `${rowsByInstance()} WHERE ${ofInstance}`, parameters }),
+  );
+  return { ...tried(`(${owners.sql})`, owners.parameters), isBroad };
 }

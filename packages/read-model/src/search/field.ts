@@ -3,6 +3,7 @@ import { isOnCalendar } from '@grevy/api';
 import { keyFromText, keyToText, type Key } from '@grevy/protocol';
 import { QueryError, type Comparison, type Json } from '../query.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
+import type { ValueRange } from '../storage/variables/page-entries.js';
 
 /** The SQL source of a field's value: either an expression over the table's own columns, or a lookup in another table. */
 export type Source = string | Reference;
@@ -52,6 +53,11 @@ export interface Condition {
   readonly isWholeValue?: boolean;
   /** Whether a condition on `variables` is a range of the index `numericVariables`. */
   readonly isNumericRange?: boolean;
+  /**
+   * Ranges in the index of members, outside of which no variable meets the condition. They are ranges of the numeric entries if
+   * `isNumericRange` is set.
+   */
+  readonly ranges?: readonly ValueRange[] | undefined;
 }
 
 /**

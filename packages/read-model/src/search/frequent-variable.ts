@@ -6,9 +6,10 @@ import { IS_PASSED } from '../storage/long-search.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { columnsBeforeValue } from '../storage/value-blocks.js';
+import { rowsByValue, selectMembersByValue, unionOf } from '../storage/variables/relations.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
-import type { KeyPage, SortedKey } from './keys.js';
+import { isKey, type KeyPage, type SortedKey } from './keys.js';
 import { matchingCondition } from './matching.js';
 import type { Condition, Searchable } from './searchable.js';
 import { ALWAYS, join } from './sql-conditions.js';
@@ -73,8 +74,8 @@ export function keysByVariable(
 ): SortedKey[] | undefined {
   if (frequent.variable.readsValue === true) return undefined;
   const [first, ...others] = order;
-  if (first === undefined || !others.every(isKey)) return undefined;
-  const isByKey = isKey(first);
+  if (first === undefined || !others.every(isInstanceKey)) return undefined;
+  const isByKey = isInstanceKey(first);
   const isNewestFirst = first.value === 'startedMs' && order.every(({ isDescending }) => isDescending);
   if (!isByKey && !isNewestFirst) return undefined;
   const isBehind = start === undefined ? ALWAYS : behind(order, start);
@@ -92,16 +93,13 @@ export function keysByVariable(
     if (found === undefined) continue;
     return found.slice(from, wanted).map(({ key, startedMs }) => ({
       key,
-      ...Object.fromEntries(order.map((each, index) => [`s${index}`, isKey(each) ? key : startedMs])),
+      ...Object.fromEntries(order.map((each, index) => [`s${index}`, isInstanceKey(each) ? key : startedMs])),
     }));
   }
   return undefined;
 }
 
-/** Whether a sort criterion is the instance key, either because the caller requested it or as the final tie-breaker. */
-function isKey({ value }: Criterion): boolean {
-  return value === 'key' || value === 'processInstances.key';
-}
+const isInstanceKey = (criterion: Criterion): boolean => isKey(criterion, 'processInstances');
 
 interface InstanceList {
   readonly database: Database;
@@ -151,20 +149,23 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
  */
 function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condition {
   const { database, variable, isDescending } = list;
-  const sql = `SELECT instance FROM variables INDEXED BY variablesByValue
-    WHERE ${IS_PASSED} AND ${variable.sql} AND instance BETWEEN ? AND ?`;
-  // No narrower range is needed for an exact value: its index entries are already ordered by instance, so SQLite stops early.
-  if (variable.isWholeValue === true) return { sql, parameters: [...variable.parameters, ...range] };
-  const bound = boundOf(list, range, count);
+  const bound = variable.isWholeValue === true ? undefined : boundOf(list, range, count);
   const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
+  const within = join([variable, { sql: 'instance BETWEEN ? AND ?', parameters: narrowed }], 'AND');
+  const rows = `SELECT instance FROM ${rowsByValue()} WHERE ${IS_PASSED} AND ${within.sql}`;
   // Choose the direction in which the index is read. Forwards is faster on disk, so it is used if the key range was narrowed to
   // few entries. Otherwise the requested order is used. For values that grow with time, the wanted instances then come first,
   // which makes sorting cheap.
   const way = bound === undefined && isDescending ? 'DESC' : 'ASC';
-  return {
-    sql: `${sql} ORDER BY ${indexOrder(database, way)} LIMIT -1`,
-    parameters: [...variable.parameters, ...narrowed],
-  };
+  // The index entries of an exact value are already ordered by instance, so SQLite stops early.
+  const order =
+    variable.isWholeValue === true
+      ? `instance ${way} LIMIT ${count}`
+      : `${indexOrder(database, way)} LIMIT -1`;
+  return unionOf(
+    { sql: `SELECT * FROM (${rows} ORDER BY ${order})`, parameters: within.parameters },
+    selectMembersByValue('instance', within),
+  );
 }
 
 function indexOrder(database: Database, direction: 'ASC' | 'DESC'): string {
@@ -181,7 +182,7 @@ function boundOf(
   count: number,
 ): number | undefined {
   const direction = isDescending ? 'DESC' : 'ASC';
-  const first = `SELECT instance FROM variables INDEXED BY variablesByValue WHERE ${variable.sql}
+  const first = `SELECT instance FROM ${rowsByValue()} WHERE ${variable.sql}
     ORDER BY ${indexOrder(database, direction)} LIMIT ?`;
   const bound = database
     .prepare<{ instance: number }>(

@@ -25,21 +25,37 @@ export interface KeyPage {
 
 export function keysOf(
   database: Database,
-  { table }: Searchable,
+  { table, from: source = { sql: table, parameters: [] }, keyGroups }: Searchable,
   matching: Condition,
   order: readonly Criterion[],
   { start, from = 0, limit, isSorted = false }: KeyPage,
 ): SortedKey[] {
-  const { sql, parameters } = join([matching, start === undefined ? ALWAYS : behind(order, start)], 'AND');
+  const [first] = order;
+  const groups = keyGroups && first && isKey(first, table) ? [{ ...first, value: keyGroups.column }] : [];
+  const slack = (keyGroups?.size ?? 0) * (first?.isDescending === true ? 1 : -1);
+  const isNearStart =
+    groups.length > 0 && typeof start?.[0] === 'number' ? behind(groups, [start[0] + slack]) : ALWAYS;
+  const { sql, parameters } = join(
+    [matching, isNearStart, start === undefined ? ALWAYS : behind(order, start)],
+    'AND',
+  );
   const values = Object.fromEntries(order.map(({ value }, index) => [`s${index}`, value]));
   // A leading plus keeps SQLite from using an index for the order, so that it finds the matching rows first and then sorts them.
   const sign = isSorted ? '+' : '';
-  const sorting = order
+  const sorting = [...groups, ...order]
     .map(({ value, isDescending }) => `${sign}${value}${isDescending ? ' DESC' : ''}`)
     .join(', ');
-  const rest = `FROM ${table} WHERE ${sql} ORDER BY ${sorting}`;
+  const rest = `FROM ${source.sql} WHERE ${sql} ORDER BY ${sorting}`;
   const columns = { key: 'key', ...values, ...(isSorted && { matches: 'count(*) OVER ()' }) };
-  return pageOfRows<SortedKey>(database, columns, rest, parameters, { from, limit });
+  return pageOfRows<SortedKey>(database, columns, rest, [...source.parameters, ...parameters], {
+    from,
+    limit,
+  });
+}
+
+/** Whether a sort criterion is the key, either because the caller requested it or as the final tie-breaker. */
+export function isKey({ value }: Criterion, table: string): boolean {
+  return value === 'key' || value === `${table}.key`;
 }
 
 /** Reads a page in an order whose index omits the rows without a value. Rows with and without a value are read as two lists. */

@@ -27,12 +27,12 @@ export function decodePage(entity: Searchable, { rows, ...page }: FoundPage): Pa
  */
 export function textOfRows(
   database: Database,
-  { table }: Searchable,
+  entity: Searchable,
   fields: Fields,
   keys: readonly SqlValue[],
 ): string {
-  const columns = Object.values(fields).map((field) => valueOf(field.shown ?? field.source, table));
-  const from = `(SELECT value AS wanted FROM json_each(?)) CROSS JOIN ${table} ON ${table}.key = wanted`;
+  const columns = Object.values(fields).map((field) => valueOf(field.shown ?? field.source, entity.table));
+  const from = rowsWithKeys(entity, 'SELECT value AS wanted FROM json_each(?)');
   const count = resultCounter();
   const parts: string[] = [];
   for (let first = 0; first < keys.length; first += ROWS_PER_SIZE_CHECK) {
@@ -40,6 +40,11 @@ export function textOfRows(
     parts.push(count(jsonOfRows(database, columns, from, [wanted])).slice(1, -1));
   }
   return `[${parts.filter((part) => part !== '').join()}]`;
+}
+
+/** Returns the FROM clause for the rows whose keys a query selects as `wanted`, in the order of that query. */
+export function rowsWithKeys({ table, withKeys }: Searchable, keys: string): string {
+  return withKeys?.(keys) ?? `(${keys}) CROSS JOIN ${table} ON ${table}.key = wanted`;
 }
 
 export function rowsIn(text: string, fields: Fields): readonly Row[] {

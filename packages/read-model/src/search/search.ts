@@ -12,12 +12,13 @@ import { soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { isScan, triesManyRows } from './candidates.js';
 import { type Criterion, cursorText, cursorValues } from './cursor.js';
-import { type Field, valueOf } from './field.js';
+import { type Field, keyLiteral, valueOf } from './field.js';
 import { frequentVariable, keysByVariable } from './frequent-variable.js';
 import { isGrouped, keysByGroups } from './grouped-order.js';
 import { keysByPartialIndex, keysOf, type SortedKey } from './keys.js';
 import { refuseLimit } from './limit.js';
 import { matchingCondition } from './matching.js';
+import { type KeysOfPage, keysOfParts } from './parts.js';
 import { type FoundPage, rowsIn, textOfRows } from './rows.js';
 import { withinDepth } from './search-depth.js';
 import type { Condition, Searchable } from './searchable.js';
@@ -74,14 +75,11 @@ export function firstKeys(
   return keysOfPage(database, entity, { ...query, page }, access).found.map(({ key }) => Number(key));
 }
 
-interface KeysOfPage {
-  readonly found: readonly SortedKey[];
-  readonly order: readonly Criterion[];
-  /** Counts the matching rows, unless their number is known already. */
-  readonly counted: () => Total;
+function keysOfPage(database: Database, entity: Searchable, query: Query, access: Access): KeysOfPage {
+  return keysOfParts(database, entity, query, (part, asked) => keysOfPart(database, part, asked, access));
 }
 
-function keysOfPage(database: Database, entity: Searchable, asked: Query, access: Access): KeysOfPage {
+function keysOfPart(database: Database, entity: Searchable, asked: Query, access: Access): KeysOfPage {
   const { filter, page } = asked;
   const cap = optionalTotalCap(asked);
   const sole = soleValue(database, entity, filter, access, cap ?? MAX_COUNTED_ROWS);
@@ -174,8 +172,9 @@ export function find(database: Database, entity: Searchable, key: string, access
   const comparison = { operator: '$eq', value: key } as const;
   const filter = { kind: 'field', field: entity.keyField, comparison } as const;
   const { sql, parameters } = matchingCondition(database, entity, filter, access);
+  const from = entity.withKeys?.(`SELECT ${keyLiteral(key)} AS wanted`) ?? entity.table;
   const found = database
-    .prepare<{ key: number }>(`SELECT key FROM ${entity.table} WHERE ${sql} LIMIT 1`)
+    .prepare<{ key: number }>(`SELECT key FROM ${from} WHERE ${sql} LIMIT 1`)
     .get(...parameters);
   if (found === undefined) return undefined;
   const fields = { ...entity.fields, ...entity.whole };

@@ -20,6 +20,15 @@ export interface RowPermission {
 
 export interface Searchable {
   readonly table: string;
+  /** If `table` does not have all rows, returns the parts in which a filter is searched. No row is in two of them. */
+  readonly parts?:
+    ((database: Database, entity: Searchable, filter: Filter) => readonly Searchable[]) | undefined;
+  /** The FROM clause of a part, which calls its rows by the name `table`. */
+  readonly from?: Condition;
+  /** For a part whose keys have no index: an indexed column that rises with the key, and is less than `size` below it. */
+  readonly keyGroups?: { readonly column: string; readonly size: number };
+  /** If `table` does not have all rows, returns the FROM clause for those whose keys a query selects as `wanted`. */
+  readonly withKeys?: (keys: string) => string;
   /** Where to find a row's tenant. Undefined if rows belong to no single tenant. */
   readonly tenantId: Source | undefined;
   /**

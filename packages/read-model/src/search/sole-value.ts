@@ -10,14 +10,14 @@ import { expectScan, IS_PASSED, IS_READ, withinRows } from '../storage/long-sear
 import type { Database } from '../storage/sqlite.js';
 import { labelsWithValue, variablesWithValue } from './business-value.js';
 import { countOf } from './count.js';
-import { currentOwners } from './current-variables.js';
+import { currentOwners, ownersByValue } from './current-variables.js';
 import { matchingCondition } from './matching.js';
 import { withProcessWords } from './process-words.js';
 import type { Condition, Searchable } from './searchable.js';
 import { join, NEVER, not } from './sql-conditions.js';
 import { hasTag } from './tags.js';
-import { ownersOfFound, triedValue } from './variable-filters.js';
-import { indexedVariables, listedVariables } from './variable-look-up.js';
+import { triedValue } from './variable-filters.js';
+import { listedVariables } from './variable-look-up.js';
 import { IS_LONG_VALUE } from './variable-value.js';
 
 export interface SoleValue {
@@ -77,7 +77,7 @@ function* ownersOfValue(
   yield* labeled('processInstances INDEXED BY instancesByBusinessId', businessId);
   for (const each of variablesWithValue(database, filter)) {
     if (each.isBroad === true) yield* ownersOfBroad(database, each);
-    else if (each.sql !== NEVER.sql) yield ownersInIndexOrder(each);
+    else if (each.sql !== NEVER.sql) yield ownersByValue(each);
   }
   // Tags are searched last, because they have no index and are slow to search. If the value is frequent, the earlier queries
   // already reach the limit, and the tags are never read.
@@ -99,14 +99,10 @@ function* ownersOfBroad(database: Database, variable: Condition): Generator<Cond
     // so the scan of the short values is skipped.
     const early = withinRows(MAX_TRIED_ROWS / 4, listLong);
     if (early === undefined || early.keys !== undefined)
-      yield ownersInIndexOrder(join([not(IS_LONG_VALUE), variable], 'AND'));
+      yield ownersByValue(join([not(IS_LONG_VALUE), variable], 'AND'));
     found = (early ?? listLong()).keys;
   }
-  if (found?.sql !== NEVER.sql) yield found && ownersOfFound(found);
-}
-
-function ownersInIndexOrder(variable: Condition): Condition {
-  return currentOwners({ ...variable, sql: `${IS_PASSED} AND ${variable.sql}` }, indexedVariables(variable));
+  if (found?.sql !== NEVER.sql) yield found && currentOwners(found);
 }
 
 function listed(

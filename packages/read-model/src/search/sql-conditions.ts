@@ -30,7 +30,15 @@ export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Cond
     isBroad: parts.some(({ isBroad }) => isBroad),
     isWholeValue: word === 'AND' && parts.some(({ isWholeValue }) => isWholeValue),
     isNumericRange: word === 'AND' && parts.some(({ isNumericRange }) => isNumericRange),
+    ranges: rangesOfJoined(parts, word),
   };
+}
+
+function rangesOfJoined(parts: readonly Condition[], word: 'AND' | 'OR'): Condition['ranges'] {
+  const numeric = parts.find(({ isNumericRange }) => isNumericRange);
+  if (word === 'AND') return (numeric ?? parts.find(({ ranges }) => ranges !== undefined))?.ranges;
+  const areAllBounded = numeric === undefined && parts.every(({ ranges }) => ranges !== undefined);
+  return areAllBounded ? parts.flatMap(({ ranges = [] }) => ranges) : undefined;
 }
 
 /**

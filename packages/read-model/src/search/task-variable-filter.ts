@@ -8,19 +8,27 @@ import { isShownMatch } from '../masking/shown-value.js';
 import type { Filter } from '../query.js';
 import { expectScan, IS_PASSED, isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import {
+  rowsByInstance,
+  rowsByValue,
+  selectMembers,
+  unionOf,
+  VARIABLE_ROWS,
+} from '../storage/variables/relations.js';
 import type { Plan } from './candidates.js';
 import { areFew } from './count.js';
-import { OWN_VARIABLE } from './current-variables.js';
+import { hasOwnVariable } from './current-variables.js';
 import { columnAtEnd, existedAtEnd } from './ended-task-variables.js';
 import type { Condition } from './field.js';
 import { ALWAYS, indexedPart, NEVER, tried } from './sql-conditions.js';
-import { VARIABLES_BY_KEY } from './variable-look-up.js';
 import { idOfName, valueCondition, WHOLE_FORMER_VALUE, WHOLE_VALUE } from './variable-value.js';
 
 type VariableFilter = Extract<Filter, { kind: 'variable' }>;
 
+const COLUMNS = 'key, instance, scope, name AS localName, since, changedMs';
+const CURRENT_COLUMNS = `${COLUMNS}, since AS valueSince`;
 const FORMER_BY_VARIABLE = 'CROSS JOIN formerValues former ON former.variable = variables.key';
-const FORMER_BY_VALUE = 'formerValues former CROSS JOIN variables ON variables.key = former.variable';
+const FORMER_BY_VALUE = `formerValues former CROSS JOIN ${VARIABLE_ROWS} ON variables.key = former.variable`;
 
 /**
  * Builds the SQL condition that a user task has a matching variable, in one of two ways. If the other filters leave few tasks,
@@ -57,7 +65,9 @@ function isAmongTasksWith(
   filter: VariableFilter,
 ): Condition {
   const former = isIndexed(filter) ? FORMER_BY_VALUE : formerValuesOfName(database, filter);
-  const { sql, parameters } = matchingValues(variable, filter, VARIABLES_BY_KEY, former, found);
+  const current =
+    found.sql === NEVER.sql ? [] : [{ ...found, sql: `SELECT ${CURRENT_COLUMNS} FROM ${found.sql}` }];
+  const { sql, parameters } = matchingValues(variable, filter, current, former);
   const tasks = `SELECT task.key FROM ${sql}
     CROSS JOIN userTasks task INDEXED BY userTasksByInstance ON task.instance = found.instance
     WHERE ${isReadFrom('task')} AND ${isSeenBy('task')}`;
@@ -70,9 +80,9 @@ function isAmongTasksWith(
  */
 function formerValuesOfName(database: Database, { name }: VariableFilter): string {
   expectScan();
-  const keys = `SELECT key FROM variables INDEXED BY variablesByValue WHERE ${IS_PASSED} AND name = ${idOfName(database, name) ?? 'NULL'}`;
+  const keys = `SELECT key FROM ${rowsByValue()} WHERE ${IS_PASSED} AND name = ${idOfName(database, name) ?? 'NULL'}`;
   return `(SELECT key AS named FROM (${keys}) ORDER BY 1 LIMIT -1) CROSS JOIN formerValues former ON former.variable = named
-    CROSS JOIN variables ON variables.key = named`;
+    CROSS JOIN ${VARIABLE_ROWS} ON variables.key = named`;
 }
 
 /**
@@ -81,8 +91,17 @@ function formerValuesOfName(database: Database, { name }: VariableFilter): strin
  */
 function taskHasVariable(variable: Condition, filter: VariableFilter): Condition {
   const ofInstance = { ...variable, sql: `instance = userTasks.instance AND ${variable.sql}` };
-  const from = 'variables INDEXED BY variablesByInstance';
-  const { sql, parameters } = matchingValues(ofInstance, filter, from, `${from} ${FORMER_BY_VARIABLE}`);
+  const isRead = { ...ofInstance, sql: `${isReadFrom('variables')} AND ${ofInstance.sql}` };
+  const current = [
+    selectMembers(CURRENT_COLUMNS, isRead),
+    { ...isRead, sql: `SELECT ${CURRENT_COLUMNS} FROM ${rowsByInstance()} WHERE ${isRead.sql}` },
+  ];
+  const { sql, parameters } = matchingValues(
+    ofInstance,
+    filter,
+    current,
+    `${rowsByInstance()} ${FORMER_BY_VARIABLE}`,
+  );
   return {
     ...tried(`${sql} WHERE ${isSeenBy('userTasks')}`, parameters),
     isBroad: variable.isBroad === true,
@@ -96,11 +115,9 @@ function taskHasVariable(variable: Condition, filter: VariableFilter): Condition
 function matchingValues(
   { sql, parameters }: Condition,
   { comparison, maskedNames }: VariableFilter,
-  current: string,
+  current: readonly Condition[],
   former: string,
-  isCurrentMatch: Condition = { sql, parameters },
 ): Condition {
-  const columns = 'key, instance, scope, name AS localName, since, changedMs';
   const formerRows = `SELECT key, instance, scope, name, valueBlock, variables.since, variables.changedMs,
     former.since AS valueSince, former.value, ${WHOLE_FORMER_VALUE} AS wholeValue FROM ${former}`;
   const isShown =
@@ -110,15 +127,12 @@ function matchingValues(
           sql: `isLike(${shown}, ?)`,
           parameters: [comparison.value],
         }));
-  const currentRows =
-    isCurrentMatch.sql === NEVER.sql
-      ? ''
-      : `SELECT ${columns}, since AS valueSince FROM ${current} WHERE ${isReadFrom('variables')} AND ${isCurrentMatch.sql} UNION ALL`;
-  return {
-    sql: `(${currentRows} SELECT ${columns}, valueSince FROM (${formerRows}) variables
-      WHERE ${isReadFrom('variables')} AND ${sql.replaceAll(WHOLE_VALUE, 'wholeValue')} AND ${isShown.sql}) found`,
-    parameters: [...isCurrentMatch.parameters, ...parameters, ...isShown.parameters],
-  };
+  const values = unionOf(...current, {
+    sql: `SELECT ${COLUMNS}, valueSince FROM (${formerRows}) variables
+      WHERE ${isReadFrom('variables')} AND ${sql.replaceAll(WHOLE_VALUE, 'wholeValue')} AND ${isShown.sql}`,
+    parameters: [...parameters, ...isShown.parameters],
+  });
+  return { ...values, sql: `(${values.sql}) found` };
 }
 
 /**
@@ -131,7 +145,7 @@ function isSeenBy(task: string): string {
     UNION ALL SELECT e.scope FROM around JOIN elementInstances e ON e.key = around.key WHERE e.scope IS NOT NULL
   ) SELECT key FROM around`;
   const isOpen = `${task}.endedMs IS NULL`;
-  const hasOwn = `EXISTS (${OWN_VARIABLE} AND (${isOpen} OR ${existedAtEnd(`${task}.key`, 'own')}))`;
+  const hasOwn = hasOwnVariable(`(${isOpen} OR ${existedAtEnd(`${task}.key`, 'own')})`);
   return `CASE WHEN found.scope IS NULL THEN 1 WHEN found.scope IN (${scopes}) THEN NOT ${hasOwn} ELSE 0 END
     AND ${isNotDropped('found')} AND found.valueSince = iif(${isOpen}, found.since, ${columnAtEnd(`${task}.key`, 'found', 'since')})`;
 }

@@ -9,11 +9,11 @@ import {
   MAX_ROWS_FOR_OPTIONAL_TOTAL,
 } from '../limits.js';
 import type { Filter, Page, Query } from '../query.js';
-import { IS_PASSED, IS_READ, soonerOf, withinRows } from '../storage/long-search.js';
+import { IS_READ, soonerOf, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { isScan } from './candidates.js';
 import { countOf } from './count.js';
-import { currentOwners } from './current-variables.js';
+import { ownersByValue } from './current-variables.js';
 import type { Field } from './field.js';
 import { frequentVariable, type FrequentVariable } from './frequent-variable.js';
 import { matchingCondition } from './matching.js';
@@ -93,8 +93,11 @@ export function exactTotal(totalItems: number): Total {
   return { totalItems, hasMoreTotalItems: false };
 }
 
-function rowsOf({ table }: Searchable, { sql, parameters }: Condition): Condition {
-  return { sql: `SELECT key FROM ${table} WHERE ${sql}`, parameters };
+function rowsOf(
+  { table, from = { sql: table, parameters: [] } }: Searchable,
+  { sql, parameters }: Condition,
+): Condition {
+  return { sql: `SELECT key FROM ${from.sql} WHERE ${sql}`, parameters: [...from.parameters, ...parameters] };
 }
 
 function lookedUpRows(database: Database, entity: Searchable, filter: Filter, access: Access): Condition {
@@ -132,6 +135,9 @@ export function cappedTotal(
 
 /** Counts all rows that match the filter, however long that takes. */
 export function countAll(database: Database, entity: Searchable, filter: Filter, access: Access): number {
+  const parts = entity.parts?.(database, entity, filter);
+  if (parts !== undefined)
+    return parts.reduce((sum, part) => sum + countAll(database, part, filter, access), 0);
   const frequent = frequentVariable(database, entity, filter, access);
   const owners = frequent === undefined ? undefined : ownersOf(frequent);
   return countOf(database, owners ?? lookedUpRows(database, entity, filter, access));
@@ -144,8 +150,7 @@ export function countAll(database: Database, entity: Searchable, filter: Filter,
  */
 function ownersOf({ variable, others }: FrequentVariable): Condition | undefined {
   if (others.sql !== IS_READ || variable.readsValue === true) return undefined;
-  const passed = { ...variable, sql: `${IS_PASSED} AND ${variable.sql}` };
-  const { sql, parameters } = currentOwners(passed, 'variables INDEXED BY variablesByValue');
+  const { sql, parameters } = ownersByValue(variable);
   return { sql: `SELECT DISTINCT instance FROM (${sql})`, parameters };
 }
 
@@ -156,7 +161,7 @@ function countBeyond(database: Database, { sql, parameters }: Condition, limit: 
 
 /** Selects the same process instances as the whole query, but finds them through the variables that have the searched value. */
 function rowsByVariable({ variable, others }: FrequentVariable): Condition {
-  const owners = currentOwners(variable);
+  const owners = ownersByValue(variable);
   return {
     sql: `SELECT DISTINCT processInstances.key FROM (${owners.sql}) v
           CROSS JOIN processInstances ON processInstances.key = v.instance WHERE ${others.sql}`,

@@ -6,6 +6,7 @@ import { type Filter, QueryError } from '../query.js';
 import { IS_PASSED, IS_READ, isReadFrom } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
 import { inAnyBlock } from '../storage/value-blocks.js';
+import { rowsByInstance, selectMembers, unionOf } from '../storage/variables/relations.js';
 import { labelsWithValue, variablesWithValue } from './business-value.js';
 import type { Plan } from './candidates.js';
 import { areFew } from './count.js';
@@ -15,7 +16,7 @@ import { paysToLookUp } from './related-rows.js';
 import type { Searchable } from './searchable.js';
 import { join, NEVER, not, tried } from './sql-conditions.js';
 import { taskVariableCondition } from './task-variable-filter.js';
-import { lookedUpVariables, VARIABLES_BY_KEY } from './variable-look-up.js';
+import { lookedUpVariables } from './variable-look-up.js';
 import { idOfName, valueCondition } from './variable-value.js';
 
 type VariableFilter = Extract<Filter, { kind: 'variable' }>;
@@ -68,27 +69,25 @@ export function variableCondition(
   const candidate = `${entity.table}.${variablesOf.column}`;
   if (variablesOf.in === 'instance') {
     if (found === undefined) return hasCurrentVariable(variables);
-    const owners = ownersOfFound(found);
+    const owners = currentOwners(found);
     if (!plan.isLookingUp) return isListedOwner(database, owners);
     return { sql: `${candidate} IN (${owners.sql})`, parameters: owners.parameters };
   }
   const exists = isNotDropped('variables');
   if (found !== undefined) {
     return {
-      sql: `${candidate} IN (SELECT ${SCOPE} FROM ${VARIABLES_BY_KEY} WHERE ${IS_READ} AND ${found.sql} AND ${exists})`,
+      sql: `${candidate} IN (SELECT ${SCOPE} FROM ${found.sql} AND ${exists})`,
       parameters: found.parameters,
     };
   }
   const ofCandidate = `instance = ${entity.table}.${variablesOf.instance} AND ${SCOPE} = ${candidate}`;
-  return tried(
-    `variables INDEXED BY variablesByInstance WHERE ${isReadFrom('variables')} AND ${ofCandidate} AND ${variables.sql} AND ${exists}`,
-    variables.parameters,
-  );
-}
-
-/** Returns a query for the process instances that own the variables which an index lookup (`variable-look-up.ts`) has found. */
-export function ownersOfFound({ sql, parameters }: Condition): Condition {
-  return currentOwners({ sql: `${IS_READ} AND ${sql}`, parameters }, VARIABLES_BY_KEY);
+  const matching = {
+    sql: `${isReadFrom('variables')} AND ${ofCandidate} AND ${variables.sql} AND ${exists}`,
+    parameters: variables.parameters,
+  };
+  const rows = { ...matching, sql: `SELECT 1 FROM ${rowsByInstance()} WHERE ${matching.sql}` };
+  const { sql, parameters } = unionOf(rows, selectMembers('1', matching));
+  return tried(`(${sql})`, parameters);
 }
 
 /**
@@ -107,7 +106,7 @@ export function businessValueCondition(
   const variables = variablesWithValue(database, filter).filter(isPossible);
   const found = variables.map((each) => lookedUpVariables(database, each, plan, 'key'));
   const owners = found.flatMap((each) =>
-    each !== undefined && isPossible(each) ? [ownersOfFound(each)] : [],
+    each !== undefined && isPossible(each) ? [currentOwners(each)] : [],
   );
   const isOwner = (selects: readonly Condition[]): Condition =>
     selects.length === 0

@@ -10,23 +10,22 @@ import {
   MAX_TRIED_ROWS,
   ROWS_PER_LOOK_UP,
 } from '../limits.js';
-import { expectScan, IS_PASSED, requireRows, rowsLeft, withinRows } from '../storage/long-search.js';
+import { expectScan, IS_PASSED, IS_READ, requireRows, rowsLeft, withinRows } from '../storage/long-search.js';
 import type { Database } from '../storage/sqlite.js';
+import {
+  rowsByValue,
+  selectMembers,
+  selectMembersByValue,
+  unionOf,
+  variablesWithKeys,
+} from '../storage/variables/relations.js';
 import type { Plan } from './candidates.js';
 import { countOf } from './count.js';
 import type { Condition } from './field.js';
-import { indexedPart, join, NEVER } from './sql-conditions.js';
-
-/** The FROM clause for a condition that lists variable keys. `NOT INDEXED` makes SQLite read the rows by these keys. */
-export const VARIABLES_BY_KEY = 'variables NOT INDEXED';
-
-/** The table `variables` with the index that suits a condition. */
-export function indexedVariables({ isNumericRange }: Condition): string {
-  return `variables INDEXED BY ${isNumericRange === true ? 'numericVariables' : 'variablesByValue'}`;
-}
+import { ALWAYS, indexedPart, join, NEVER } from './sql-conditions.js';
 
 /**
- * Finds the variables that match a condition through the index of variable values, and returns an SQL condition on their keys.
+ * Finds the variables that match a condition through the index of variable values, and returns them as `foundVariables` does.
  * Returns undefined if it is cheaper to check the variables of each candidate row of the search.
  * @param instance the column of the candidate rows that holds the process instance key
  * @throws {LongSearch} if a plan with `isLookingUp` would exceed its limit of rows
@@ -47,21 +46,27 @@ export function lookedUpVariables(
     // rows.
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
-      withIndexedKeys(variable, join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND'));
+      join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND');
     // There are few matching index entries, so scanning them all is cheaper than one index lookup per candidate instance. The
     // unary plus in the SQL stops SQLite from choosing those lookups.
-    if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount)) return ofCandidates('+instance');
-    return variable.isWholeValue === true ? ofCandidates('instance') : undefined;
+    if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount))
+      return foundVariables(indexedKeys(ofCandidates('+instance')), variable);
+    if (variable.isWholeValue !== true) return undefined;
+    // The pages of members are not ordered by instance, so the documents of the candidates are read instead.
+    const narrowed = ofCandidates('instance');
+    return foundVariables(unionOf(keysOfRows(narrowed), selectMembers('key', narrowed)), variable);
   }
   if (variable.isBroad === true) expectScan();
   if (!isLookingUp) return listed(MAX_TRIED_ROWS);
   const rows = countOfEntries(database, variable, rowsLeft() / ROWS_PER_LOOK_UP);
   requireRows(rows * ROWS_PER_LOOK_UP);
-  return candidates.countWithin(rows / 2) === undefined ? withIndexedKeys(variable) : undefined;
+  return candidates.countWithin(rows / 2) === undefined
+    ? foundVariables(indexedKeys(variable), variable)
+    : undefined;
 }
 
 /**
- * Looks up the variables that match the condition, and returns a condition that lists their keys. Returns undefined if there are
+ * Looks up the variables that match the condition, and returns them as `foundVariables` does. Returns undefined if there are
  * more than `limit`.
  */
 export function listedVariables(
@@ -78,26 +83,35 @@ export function listedVariables(
       .get(...parameters, limit + 1) ?? {};
   if (n > limit) return undefined;
   if (n === 0) return NEVER;
-  return hasKeyAmong({ sql: 'SELECT value FROM json_each(?)', parameters: [keys] }, variable);
+  return foundVariables({ sql: 'SELECT value AS key FROM json_each(?)', parameters: [keys] }, variable);
 }
 
-/**
- * Returns the condition on variables with an added subquery that finds the matching variable keys in the value index. Unlike a
- * list of keys, the subquery works for any number of matches.
- * @param narrowed the condition that the subquery uses
- */
-export function withIndexedKeys(variable: Condition, narrowed = variable): Condition {
-  return hasKeyAmong(indexedKeys(narrowed), variable);
-}
-
-function hasKeyAmong({ sql, parameters }: Condition, variable: Condition): Condition {
+/** Adds a subquery to a condition on the rows of variables, so that the matching rows are read in the order of their keys. */
+export function withIndexedKeys(variable: Condition): Condition {
+  const { sql, parameters } = keysOfRows(variable);
   const isListed = { sql: `variables.key IN (${sql})`, parameters };
   return variable.readsValue === true ? join([isListed, variable], 'AND') : isListed;
 }
 
+/**
+ * Returns the variables that the index has found and that meet the whole condition, as the SQL that follows FROM. It ends with a
+ * WHERE clause, to which the caller may add conditions.
+ */
+function foundVariables(keys: Condition, variable: Condition): Condition {
+  const { sql, parameters } = variable.readsValue === true ? variable : ALWAYS;
+  const from = variablesWithKeys(`SELECT key AS wanted FROM (${keys.sql}) ORDER BY 1 LIMIT -1`);
+  return { sql: `${from} WHERE ${IS_READ} AND ${sql}`, parameters: [...keys.parameters, ...parameters] };
+}
+
 function indexedKeys(variable: Condition): Condition {
+  const { ranges, isNumericRange = false } = variable;
+  const members = selectMembersByValue('key', { ...indexedPart(variable), ranges, isNumericRange });
+  return unionOf(keysOfRows(variable), members);
+}
+
+function keysOfRows(variable: Condition): Condition {
   const { sql, parameters } = indexedPart(variable);
-  return { sql: `SELECT key FROM ${indexedVariables(variable)} WHERE ${IS_PASSED} AND ${sql}`, parameters };
+  return { sql: `SELECT key FROM ${rowsByValue(variable)} WHERE ${IS_PASSED} AND ${sql}`, parameters };
 }
 
 /** Counts the matching index entries, and stops one entry after the limit. */

@@ -7,6 +7,7 @@ import { type Comparison, QueryError } from '../query.js';
 import { CHECK_INTERRUPTION } from '../storage/interruption.js';
 import type { NameRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
+import { rangeOfValue } from '../storage/variables/page-entries.js';
 import type { Condition } from './field.js';
 import { patternCondition } from './pattern.js';
 import { ALWAYS, isAmong, join, not } from './sql-conditions.js';
@@ -76,7 +77,11 @@ function equalsOneOf(values: readonly (string | number | boolean)[]): Condition 
   const beginnings = scalars.map((text) => text.slice(0, INDEXED_VALUE_LENGTH));
   const areShort = scalars.every((text) => text.length < INDEXED_VALUE_LENGTH);
   const isWhole = areShort ? ALWAYS : readingValue(isAmong(WHOLE_VALUE, scalars));
-  const isScalar = join([{ ...isAmong(INDEXED_VALUE, beginnings), isWholeValue: true }, isWhole], 'AND');
+  const ranges = beginnings.map(rangeOfValue);
+  const isScalar = join(
+    [{ ...isAmong(INDEXED_VALUE, beginnings), isWholeValue: true, ranges }, isWhole],
+    'AND',
+  );
   const areStructures = ['[', '{'].map((bracket) => {
     const forms = texts.filter((text) => text.startsWith(bracket)).map(normalForm);
     const isEqual = readingValue(isAmong(`normalForm(${WHOLE_VALUE})`, forms));
@@ -98,7 +103,12 @@ function isLike(pattern: string): Condition {
 }
 
 export function beginsWith(begin: string): Condition {
-  return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: [begin, `${begin}\u{10ffff}`] };
+  return between(begin, `${begin}\u{10ffff}`);
+}
+
+export function between(first: string, after: string): Condition {
+  const range = [first, after] as const;
+  return { sql: `${INDEXED_VALUE} >= ? AND ${INDEXED_VALUE} < ?`, parameters: range, ranges: [range] };
 }
 
 /**

@@ -20,6 +20,7 @@ import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
 import { addBlocks } from './value-blocks.js';
+import { addPageReading } from './variables/page-entries.js';
 
 export class ReadModelError extends Error {
   override readonly name = 'ReadModelError';
@@ -111,6 +112,7 @@ function opened(
     addPatternMatching(database);
     addWordMatching(database);
     addShownValue(database);
+    addPageReading(database);
     return database;
   } catch (error) {
     database?.close();

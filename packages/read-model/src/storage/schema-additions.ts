@@ -238,4 +238,18 @@ CREATE TABLE IF NOT EXISTS feedSkips (
   partition INTEGER, untilPosition INTEGER, fromPosition INTEGER NOT NULL, highestKey INTEGER NOT NULL, skippedMs INTEGER NOT NULL,
   PRIMARY KEY (partition, untilPosition)
 ) WITHOUT ROWID;
+
+-- The first variables of each process instance, and the index of their values (storage/variables/). Records create variables as
+-- a document only from feature level 14 on, after which no older release writes the file.
+CREATE TABLE IF NOT EXISTS variableDocuments (
+  key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, changedMs INTEGER NOT NULL, since INTEGER NOT NULL, actor INTEGER,
+  names TEXT NOT NULL, texts TEXT NOT NULL
+);
+CREATE INDEX IF NOT EXISTS variableDocumentsByInstance ON variableDocuments (instance);
+CREATE TABLE IF NOT EXISTS valueBlocks (block INTEGER PRIMARY KEY);
+CREATE TABLE IF NOT EXISTS valuePages (
+  id INTEGER PRIMARY KEY, isNumeric INTEGER NOT NULL, name INTEGER NOT NULL, block INTEGER NOT NULL,
+  firstEntry TEXT NOT NULL, lastEntry TEXT NOT NULL, entries TEXT NOT NULL
+);
+CREATE INDEX IF NOT EXISTS valuePagesByValue ON valuePages (isNumeric, name, block, lastEntry, firstEntry);
 `;

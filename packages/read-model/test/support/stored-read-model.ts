@@ -27,7 +27,8 @@ export class StoredReadModel extends RequestingReadModel {
 /** The read model of what these engines have written so far. */
 export function readModelOf(...engines): StoredReadModel {
   const database = openDatabase(':memory:');
-  for (const { records } of engines) {
+  for (const engine of engines) {
+    const records = engine.storedRecords ?? engine.records;
     const projection = new Projection(database, records[0].partitionId);
     for (const record of records) projection.apply(record);
     projection.write();

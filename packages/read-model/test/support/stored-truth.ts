@@ -5,6 +5,7 @@ import { durationBucket } from '../../src/storage/duration-buckets.js';
 import { HOURLY_COUNT_ROWS } from '../../src/storage/hourly-count-rows.js';
 import type { Database, SqlRow } from '../../src/storage/sqlite.js';
 import { JobPhase } from '../../src/entities/jobs/row.js';
+import { variablesOf } from '../../src/storage/variables/relations.js';
 import type { Truth } from './engine-truth.js';
 
 const PHASES = Object.keys(JobPhase);
@@ -56,7 +57,7 @@ export function storedTruth(database: Database): Truth {
   }
   for (const row of database
     .prepare(
-      `SELECT v.*, n.name AS text FROM variables v JOIN names n ON n.id = v.name
+      `SELECT v.*, n.name AS text FROM ${variablesOf('> 0', 'v')} JOIN names n ON n.id = v.name
        WHERE coalesce(scope, instance) IN
          (SELECT key FROM processInstances WHERE state = 0 UNION ALL SELECT key FROM elementInstances WHERE state = 0)`,
     )

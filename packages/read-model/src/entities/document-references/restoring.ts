@@ -8,6 +8,7 @@ import { PRESENT, type Restoring } from '../../restoring/restoring.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database, SqlValue } from '../../storage/sqlite.js';
 import { inTransaction } from '../../storage/transaction.js';
+import { VARIABLE_ROWS } from '../../storage/variables/relations.js';
 import { INSERT_REFERENCE } from './projection.js';
 import { referencesIn, TYPE_FIELD } from './references.js';
 import type { DocumentReferenceTables } from './row.js';
@@ -29,7 +30,7 @@ export const UNSCANNED_PARTITIONS = `SELECT id, p.position FROM partitions p LEF
  * the value.
  */
 const VALUE_COLUMNS = [
-  ['variables', 'key', 'value'],
+  [VARIABLE_ROWS, 'key', 'value'],
   ['largeValues', 'key', 'value'],
   ['listItems', 'variable', 'item'],
   ['formerValues', 'variable', 'value'],
@@ -78,7 +79,7 @@ function scanVariables(database: Database, firstKey: number, lastKey: number): r
   const rows = [];
   for (const [table, key, value] of VALUE_COLUMNS) {
     const select = database.prepare<{ instance: number; tenantId: string; changedMs: number; json: string }>(
-      `SELECT v.instance, p.tenantId, v.changedMs, t.${value} AS json FROM main.${table} t CROSS JOIN main.variables v ON v.key = t.${key}
+      `SELECT v.instance, p.tenantId, v.changedMs, t.${value} AS json FROM main.${table} t CROSS JOIN main.${VARIABLE_ROWS} v ON v.key = t.${key}
        CROSS JOIN main.processInstances i ON i.key = v.instance CROSS JOIN main.processes p ON p.id = i.process
        WHERE t.${key} BETWEEN ? AND ? AND instr(t.${value}, '${TYPE_FIELD}')`,
     );

@@ -1,6 +1,7 @@
 /** Updates the document references when the old history of a running instance is trimmed (ADR 125). */
 import type { Tables } from '../../projection/tables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
+import { VARIABLE_ROWS, variablesOf } from '../../storage/variables/relations.js';
 import { INTO_REFERENCES, RENEW_REFERENCE } from './projection.js';
 import { referencesIn } from './references.js';
 
@@ -13,7 +14,7 @@ const INHERIT = `INSERT ${INTO_REFERENCES} SELECT ?1, document, proof, tenantId,
  * truncated.
  */
 const IS_OLD = `holder = ?1 AND releasedMs IS NULL AND writtenMs < ?2 AND writtenMs < (
-  SELECT coalesce(min(former.changedMs), ?2) FROM variables v CROSS JOIN formerValues former ON former.variable = v.key
+  SELECT coalesce(min(former.changedMs), ?2) FROM ${VARIABLE_ROWS} v CROSS JOIN formerValues former ON former.variable = v.key
   WHERE instance = ?1)`;
 
 /**
@@ -32,7 +33,7 @@ export function releaseTrimmedReferences({ statements }: Tables, instance: numbe
   if (!statements.prepared(`SELECT 1 FROM documentReferences WHERE ${IS_OLD}`).get(instance, beforeMs))
     return;
   const values = statements.prepared<{ json: string | null }>(
-    `SELECT ${WHOLE_VALUE} AS json FROM variables WHERE instance = ?`,
+    `SELECT ${WHOLE_VALUE} AS json FROM ${variablesOf('= ?1')}`,
   );
   const current = new Set<string>();
   for (const { json } of values.iterate(instance))

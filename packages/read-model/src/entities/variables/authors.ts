@@ -6,6 +6,8 @@
  */
 import {
   documentEntries,
+  type DocumentCreated,
+  expandDocument,
   EMPTY_DOCUMENT,
   type AnyRecord,
   type JsonDocument,
@@ -80,6 +82,16 @@ export class Authors {
     const isWritten = this.#bringer?.values.get(value.name) === value.value;
     if (this.#bringer !== undefined && isWritten) return this.#bringer.author;
     return { actor: actorOf(this.tables, 'PROCESS'), job: null };
+  }
+
+  /** Returns the author of all members of a document, or undefined if they have different ones. */
+  ofDocument(document: DocumentCreated): Author | undefined {
+    const { sourceRecordPosition, value } = document;
+    const command = this.#commands.get(sourceRecordPosition);
+    if (command !== undefined && String(documentsOf(command)) === value.value)
+      return authorOf(this.tables, command);
+    const [first, ...others] = expandDocument(document).map((member) => this.of(member));
+    return others.every(({ actor, job }) => actor === first?.actor && job === first.job) ? first : undefined;
   }
 
   /**

@@ -1,4 +1,5 @@
 /** The searchable fields of variables. */
+import { MAX_PAGES_OF_RARE_NAME, MEMBERS_PER_DOCUMENT } from '../../limits.js';
 import type { Comparison, Filter, Json, Query } from '../../query.js';
 import { columnAtEnd, existedAtEnd, wholeValueAtEnd } from '../../search/ended-task-variables.js';
 import { boolean, type Field, key, keyLiteral, text } from '../../search/field.js';
@@ -6,12 +7,22 @@ import { compare } from '../../search/field-condition.js';
 import { READ_INSTANCES } from '../../search/permissions.js';
 import { searchableOf } from '../../search/searchable-of.js';
 import type { Condition, LookUp, Searchable } from '../../search/searchable.js';
+import { partsOf } from '../../search/sole-value.js';
+import { join } from '../../search/sql-conditions.js';
 import { variablesLike } from '../../search/variable-filters.js';
 import { withIndexedKeys } from '../../search/variable-look-up.js';
 import { valueCondition, WHOLE_VALUE } from '../../search/variable-value.js';
 import { expectScan } from '../../storage/long-search.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inAnyBlock } from '../../storage/value-blocks.js';
+import {
+  MEMBERS,
+  membersWithin,
+  PAGES_OF_NAMES,
+  rowsByInstance,
+  VARIABLE_ROWS,
+  variablesWithKeys,
+} from '../../storage/variables/relations.js';
 import { ofInstance, PROCESS_ID, ROOT_OF_INSTANCE, TENANT_ID } from '../shared-fields.js';
 import { isNotDropped } from './row.js';
 
@@ -70,6 +81,37 @@ const valueInFileOrder: LookUp = (database, comparison, filters) => {
   return variable && withIndexedKeys(variable);
 };
 
+/** Returns the parts in which variables are searched: the rows, and the members in the way that suits the filter. */
+function partsOfSearch(database: Database, entity: Searchable, filter: Filter): readonly Searchable[] {
+  const filters = partsOf(filter);
+  const rows = { ...entity, parts: undefined };
+  const partIn = (from: Condition): Searchable => ({ ...rows, from, lookUps: {} });
+  const [keys] = comparisonsOf(filters, 'variableKey').filter(
+    ({ operator }) => operator === '$eq' || operator === '$in',
+  );
+  if (keys !== undefined) {
+    const wanted = JSON.stringify([...new Set([keys.value].flat().map((each) => Number(keyLiteral(each))))]);
+    return [
+      partIn({ sql: variablesWithKeys('SELECT value AS wanted FROM json_each(?)'), parameters: [wanted] }),
+    ];
+  }
+  const all = partIn({ sql: `${MEMBERS} variables`, parameters: [] });
+  if (isWithinInstances(filters) || comparisonsOf(filters, 'effectiveIn').length > 0) return [rows, all];
+  const { ranges } = join(comparisonsOf(filters, 'value').map(valueCondition), 'AND');
+  if (ranges !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name)))
+    return [rows, ...membersWithin({ ranges }).map(partIn)];
+  return [rows, { ...all, keyGroups: { column: 'documentKey', size: MEMBERS_PER_DOCUMENT } }];
+}
+
+const NAME = text({ column: 'name', table: 'names', key: 'id', of: 'name' });
+
+/** Whether so few members have the name that sorting them all is faster than reading documents until a page is full. */
+function isRareName(database: Database, comparison: Comparison): boolean {
+  const { sql, parameters } = compare(database, NAME, 'name', comparison);
+  const beyond = `SELECT 1 FROM ${PAGES_OF_NAMES} WHERE ${sql} LIMIT 1 OFFSET ${MAX_PAGES_OF_RARE_NAME}`;
+  return database.prepare(beyond).get(...parameters) === undefined;
+}
+
 /**
  * The search field for the key of a variable's scope. To use an index, the condition first finds the scope's process instance in
  * `elementInstances`. The scope is missing there if a modification gave it variables but never activated it. The process instance
@@ -79,7 +121,7 @@ const SCOPE_KEY: Field = {
   ...key('coalesce(scope, instance)'),
   equals: (scope) => ({
     sql: `(instance IN (?, (SELECT e.instance FROM elementInstances e WHERE e.key = ?),
-      (SELECT v.instance FROM variables v WHERE v.key = ? + 1)) AND coalesce(scope, instance) = ?)`,
+      (SELECT v.instance FROM ${VARIABLE_ROWS} v WHERE v.key = ? + 1)) AND coalesce(scope, instance) = ?)`,
     parameters: [scope, scope, scope, scope],
   }),
 };
@@ -102,7 +144,7 @@ function visibleFrom(elementInstanceKey: Json): Condition {
  * name, only the innermost variable is selected. An inner scope is recognized by its higher key.
  */
 export function effectiveIn(elementInstanceKey: Json, nearerExists = 'true'): Condition {
-  const hiding = `SELECT 1 FROM variables nearer INDEXED BY variablesByInstance
+  const hiding = `SELECT 1 FROM ${rowsByInstance('nearer')}
     WHERE nearer.instance = variables.instance AND nearer.name = variables.name
     AND nearer.scope > coalesce(variables.scope, 0) AND nearer.scope IN (${scopesAround(elementInstanceKey)})
     AND ${isNotDropped('nearer')} AND ${nearerExists}`;
@@ -138,7 +180,9 @@ function atEndOf({ userTaskKey, hasWholeValues }: NonNullable<Query['atEndOf']>)
 }
 
 export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
-  table: 'variables',
+  table: VARIABLE_ROWS,
+  parts: partsOfSearch,
+  withKeys: variablesWithKeys,
   tenantId: ofInstance(TENANT_ID),
   permission: { name: READ_INSTANCES, resourceId: ofInstance(PROCESS_ID) },
   only: isNotDropped('variables'),
@@ -146,7 +190,7 @@ export const VARIABLE_FIELDS: Searchable = searchableOf('variables', {
   isReplicated: false,
   fields: {
     variableKey: { ...key('key'), isRequired: true },
-    name: text({ column: 'name', table: 'names', key: 'id', of: 'name' }),
+    name: NAME,
     value: { ...text('value'), compared: ofAnyName },
     isTruncated: boolean('isTruncated = 1'),
     scopeKey: SCOPE_KEY,

@@ -1,12 +1,21 @@
 /** Projects VARIABLE events, and the inputs that migrations drop. Former values are kept as long as their process instance. */
-import { JsonList, type JsonText, type Key, VariableWriters } from '@grevy/protocol';
+import {
+  isDocumentCreated,
+  JsonList,
+  type JsonText,
+  type Key,
+  type RecordOf,
+  VariableWriters,
+} from '@grevy/protocol';
 import { MAX_CHECKED_TASKS, MAX_INLINE_VALUE_LENGTH } from '../../limits.js';
 import type { ProjectedEvent } from '../../projection/projected-event.js';
 import type { ProjectionStart, Projector } from '../../projection/projector.js';
 import type { Tables } from '../../projection/tables.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
+import { rowsByInstance } from '../../storage/variables/relations.js';
 import { noteDocumentsOfInstance } from '../document-references/projection.js';
 import { type Author, Authors, UNKNOWN_AUTHOR } from './authors.js';
+import { applyDocument } from './document-projection.js';
 import type { StoredList } from './stored-lists.js';
 
 type VariableEvent = ProjectedEvent<'VARIABLE'>;
@@ -30,7 +39,7 @@ const KEEP_SUBMITTED_VALUE = `
  */
 const DROP_INPUTS = `
   INSERT OR IGNORE INTO droppedInputs (variable, instance, since)
-  SELECT v.key, v.instance, ?4 FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
+  SELECT v.key, v.instance, ?4 FROM ${rowsByInstance('v')} CROSS JOIN names n ON n.id = v.name
   WHERE v.instance = ?1 AND v.scope = ?2 AND v.since < ?4 AND n.name IN (SELECT value FROM json_each(?3))`;
 
 const DROP_VARIABLE = 'INSERT OR IGNORE INTO droppedInputs (variable, instance, since) VALUES (?, ?, ?)';
@@ -41,14 +50,22 @@ export function projectVariables(
 ): Projector<'VARIABLE' | 'PROCESS_INSTANCE_MIGRATION'> {
   const authors = new Authors(tables, position);
   const writers = new VariableWriters();
+  const withWriter = (event: RecordOf<'VARIABLE'>, { actor, job }: Author): Author => ({
+    actor,
+    job,
+    writer: writers.of(event, job),
+  });
+  const apply = (event: RecordOf<'VARIABLE'>) =>
+    applyVariable(tables, event, withWriter(event, authors.of(event)));
   return {
     everyRecord: (record) => {
       authors.apply(record);
       writers.apply(record);
     },
     VARIABLE: (event) => {
-      const { actor, job } = authors.of(event);
-      applyVariable(tables, event, { actor, job, writer: writers.of(event, job) });
+      if (!isDocumentCreated(event)) return apply(event);
+      const author = authors.ofDocument(event);
+      applyDocument(tables, event, author && withWriter(event, author)).forEach(apply);
     },
     PROCESS_INSTANCE_MIGRATION: (event) => {
       if (event.intent === 'INPUTS_DROPPED') dropInputs(tables, event);
@@ -67,6 +84,7 @@ function dropInputs(
 
 export function applyVariable(tables: Tables, event: VariableEvent, author = UNKNOWN_AUTHOR): void {
   noteDocumentsOfInstance(tables, event);
+  if (event.intent !== 'CREATED' && event.intent !== 'MIGRATED') makeRow(tables, event.key);
   switch (event.intent) {
     case 'CREATED':
     case 'UPDATED':
@@ -84,6 +102,12 @@ export function applyVariable(tables: Tables, event: VariableEvent, author = UNK
       return tables.statements.add(DROP_VARIABLE, event.key, event.value.processInstanceKey, event.position);
     case 'MIGRATED':
   }
+}
+
+/** Moves a variable out of its document, because only rows can change. */
+function makeRow({ variables, documents }: Tables, key: Key): void {
+  const member = variables.find(key) === undefined ? documents.take(key) : undefined;
+  if (member !== undefined) variables.put(member);
 }
 
 function applyWholeList(tables: Tables, event: VariableEvent, author: Author): void {

@@ -4,8 +4,10 @@
  */
 import { currentId } from '../../restoring/older-file/merge-statements.js';
 import type { Restoration } from '../../restoring/restoration.js';
-import { HISTORY, type Restoring } from '../../restoring/restoring.js';
+import { HISTORY, PRESENT, type Restoring } from '../../restoring/restoring.js';
 import type { Database } from '../../storage/sqlite.js';
+import { variableWithKey } from '../../storage/variables/relations.js';
+import { dissolveDocuments, unpackMembers } from '../../storage/variables/variable-documents.js';
 import { applyVariable } from './projection.js';
 import type { VariableTables } from './row.js';
 
@@ -21,8 +23,18 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
     // the current file lacks. They must therefore be merged before the table `variables`, whose merge adds those variables.
     largeValues: { kind: 'history', only: 'o.key NOT IN (SELECT key FROM main.variables)' },
     listItems: { kind: 'history', only: 'o.variable NOT IN (SELECT key FROM main.variables)' },
-    variables: { kind: 'history', references: { name: 'names' } },
+    variables: {
+      kind: 'history',
+      references: { name: 'names' },
+      only: `NOT EXISTS (SELECT 1 FROM ${variableWithKey('o.key')})`,
+    },
+    // The documents are history, so that they are salvaged. `trimOlderFile` turns them into rows, which the merge can renumber.
+    variableDocuments: HISTORY,
+    valuePages: PRESENT,
+    valueBlocks: PRESENT,
   },
+  trimOlderFile: (older) =>
+    dissolveDocuments(older, 'documentKey NOT IN (SELECT key FROM newer.variableDocuments)'),
   removeGuesses: removeOutdatedVariables,
   completeRows: completeVariables,
 };
@@ -30,7 +42,7 @@ export const VARIABLE_RESTORING: Restoring<VariableTables> = {
 async function restoreVariables(restoration: Restoration): Promise<void> {
   const { tables, running } = restoration;
   await restoration.each(running.variables, (variable) => {
-    const known = tables.variables.find(variable.key);
+    const known = tables.variables.find(variable.key) ?? tables.documents.find(variable.key);
     if (known?.value === variable.value.value) return;
     applyVariable(tables, restoration.eventOf(variable, known === undefined ? 'CREATED' : 'UPDATED'));
   });
@@ -41,6 +53,12 @@ async function restoreVariables(restoration: Restoration): Promise<void> {
  * them. This can happen if their instance ended during a gap in the current file's history.
  */
 function removeOutdatedVariables(database: Database): void {
+  // The older file may know that a member was overwritten or removed, and such a variable must be a row.
+  unpackMembers(
+    database,
+    `EXISTS (SELECT 1 FROM older.variables o WHERE o.key = member.key AND o.since > member.since)
+      OR member.key IN (SELECT variable FROM older.droppedInputs)`,
+  );
   database.exec(`
     CREATE TEMP TABLE outdatedVariables AS
       SELECT n.key FROM main.processInstances i CROSS JOIN main.variables n ON n.instance = i.key

@@ -58,5 +58,14 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
   droppedInputs: { ...ofVariable('variable'), ...PART_OF_INSTANCE },
   largeValues: ofVariable('key'),
   listItems: ofVariable('variable'),
+  variableDocuments: PART_OF_INSTANCE,
+  valuePages: { partition: partitionOf('block'), kept: 'A page is removed with the last of its values.' },
+  valueBlocks: {
+    partition: partitionOf('block'),
+    expired: `NOT EXISTS (SELECT 1 FROM variableDocuments WHERE key <= valueBlocks.block
+      AND key > coalesce((SELECT max(earlier.block) FROM valueBlocks earlier WHERE earlier.block < valueBlocks.block), 0))`,
+    isCheckedInParts: true,
+    retentionMs: 0,
+  },
   variables: { ...PART_OF_INSTANCE, trimmed: `instance = ?1 AND ${IS_TRIMMED_VARIABLE}` },
 };

@@ -10,6 +10,38 @@ export interface VariableTables {
   readonly largeValues: LargeValueRow;
   readonly listItems: ListItemRow;
   readonly variables: VariableRow;
+  readonly variableDocuments: VariableDocumentRow;
+  readonly valuePages: ValuePageRow;
+  readonly valueBlocks: ValueBlockRow;
+}
+
+/** The first variables of a process instance; see `storage/variables/`. */
+export interface VariableDocumentRow {
+  readonly key: number;
+  readonly instance: number;
+  readonly changedMs: number;
+  readonly since: number;
+  readonly actor: number | null;
+  /** A JSON list with the id of each member's name. */
+  readonly names: string;
+  /** A JSON list of strings, with the JSON text of each member's value. */
+  readonly texts: string;
+}
+
+/** A block of the index of the members' values. Its number is the key of its last document. */
+export interface ValueBlockRow {
+  readonly block: number;
+}
+
+/** A page of the index of the members' values. */
+export interface ValuePageRow {
+  readonly id: number;
+  readonly isNumeric: number;
+  readonly name: number;
+  readonly block: number;
+  readonly firstEntry: string;
+  readonly lastEntry: string;
+  readonly entries: string;
 }
 
 export interface VariableRow {

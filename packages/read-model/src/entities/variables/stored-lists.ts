@@ -7,6 +7,7 @@ import { JsonList, type JsonText, type Key } from '@grevy/protocol';
 import { MAX_CACHED_LISTS_LENGTH } from '../../limits.js';
 import { WHOLE_VALUE } from '../../search/variable-value.js';
 import type { PendingStatements } from '../../projection/pending-statements.js';
+import { variableWithKey } from '../../storage/variables/relations.js';
 
 export interface StoredList {
   readonly list: JsonList;
@@ -15,7 +16,7 @@ export interface StoredList {
 }
 
 const LOAD = `
-  SELECT ${WHOLE_VALUE} AS text, EXISTS (SELECT 1 FROM listItems WHERE variable = ?1) AS isSplit FROM variables WHERE key = ?1`;
+  SELECT ${WHOLE_VALUE} AS text, EXISTS (SELECT 1 FROM listItems WHERE variable = ?1) AS isSplit FROM ${variableWithKey('?1')}`;
 
 export class StoredLists {
   /** The lists by the key of their variable, the least recently updated first. */

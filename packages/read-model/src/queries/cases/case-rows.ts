@@ -7,6 +7,7 @@ import { isReadFrom } from '../../storage/long-search.js';
 import { type Columns, manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
+import { variablesOf, variablesWithKeys } from '../../storage/variables/relations.js';
 
 export type CaseKind = 'process-instances' | 'user-tasks';
 
@@ -85,7 +86,7 @@ const NAMING_NAMES = `SELECT id, name FROM names
   WHERE name = '${DISPLAY_NAME}' OR ${IDENTIFIER_ENDINGS.map((ending) => `name GLOB '*${ending}'`).join(' OR ')}`;
 
 const AT_END_OF_TASK = `SELECT n.name, ${columnAtEnd('?1', 'v', 'value')} AS value
-  FROM json_each(?2) listed CROSS JOIN variables v ON v.key = listed.value CROSS JOIN names n ON n.id = v.name
+  FROM ${variablesWithKeys('SELECT value AS wanted FROM json_each(?2)', 'v')} CROSS JOIN names n ON n.id = v.name
   WHERE NOT ${columnAtEnd('?1', 'v', 'isTruncated')}`;
 
 export class CaseRows {
@@ -144,7 +145,7 @@ export class CaseRows {
         name: 'v.name',
         value: 'v.value',
       },
-      `FROM json_each(?) listed CROSS JOIN variables v INDEXED BY variablesByInstance ON v.instance = listed.value
+      `FROM ${variablesOf('IN (SELECT value FROM json_each(?1))', 'v')}
        WHERE ${isReadFrom('v')} AND v.name IN (SELECT value FROM json_each(?))
        AND (v.scope IS NULL OR v.name IN (SELECT id FROM names WHERE name = '${DISPLAY_NAME}')) AND ${isNotDropped('v')}`,
       [JSON.stringify(unread), JSON.stringify([...this.#names.keys()])],

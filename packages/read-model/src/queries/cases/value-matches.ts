@@ -10,6 +10,13 @@ import { isReadFrom } from '../../storage/long-search.js';
 import { manyRows } from '../../storage/many-rows.js';
 import type { NameRow } from '../../storage/shared-rows.js';
 import type { Database } from '../../storage/sqlite.js';
+import {
+  MEMBERS,
+  rowsByInstance,
+  unionOf,
+  variablesOf,
+  variableWithKey,
+} from '../../storage/variables/relations.js';
 
 /**
  * Where a searched word occurs in an instance: in its business ID or a tag (`label`), or in a variable. The occurrence may still
@@ -36,8 +43,8 @@ interface LabelRow {
 const namesCase = (row: string) => `NOT ${row}.isTruncated
   AND (${row}.value NOT GLOB '*[^0-9-]*' OR ${row}.value GLOB '"*' AND trim(${row}.value, '" ') <> '')`;
 
-const OF_SAME_NAME = `FROM variables other INDEXED BY variablesByInstance
-  WHERE other.instance = variables.instance AND other.name = variables.name AND ${isNotDropped('other')}`;
+const OF_SAME_NAME = `FROM ${variablesOf('= variables.instance', 'other')}
+  WHERE other.name = variables.name AND ${isNotDropped('other')}`;
 
 /**
  * The SQL condition for the variables that are searched: all current variables, and the variable that provides the instance's
@@ -48,7 +55,7 @@ const IS_SEARCHED = `(${IS_CURRENT_VARIABLE} OR variables.name IN (SELECT id FRO
   AND ${namesCase('variables')} AND ${isNotDropped('variables')} AND NOT EXISTS (
     SELECT 1 ${OF_SAME_NAME} AND iif(other.scope IS NULL, ${namesCase('other')}, other.key < variables.key)))`;
 
-const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM variables CROSS JOIN names n ON n.id = variables.name WHERE key = ?`;
+const VARIABLE = `SELECT n.name, ${WHOLE_VALUE} AS json FROM ${variableWithKey('?')} CROSS JOIN names n ON n.id = variables.name`;
 
 export class ValueMatches {
   readonly #words: readonly SearchWord[];
@@ -141,14 +148,18 @@ export class ValueMatches {
       this.masks?.names,
     );
     const isUnmasked = this.#maskedIds.length === 0 ? 'true' : `+name NOT IN (${this.#maskedIds.join(', ')})`;
+    const select = (from: string) => ({
+      sql: `SELECT instance, scope, variables.key FROM (SELECT value AS key FROM json_each(?)) listed
+        CROSS JOIN ${from} ON instance = listed.key
+        WHERE ${isReadFrom('listed')} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END`,
+      parameters: [keys, ...has.parameters],
+    });
+    const { sql, parameters } = unionOf(select(rowsByInstance()), select(`${MEMBERS} variables`));
     const variables = manyRows<{ instance: number; key: number }>(
       this.database,
-      { instance: 'instance', key: 'variables.key' },
-      `FROM (SELECT value AS key FROM json_each(?)) listed
-       CROSS JOIN variables INDEXED BY variablesByInstance ON instance = listed.key
-       WHERE ${isReadFrom('listed')} AND CASE WHEN ${has.sql} THEN ${isUnmasked} AND ${IS_SEARCHED} END
-       ORDER BY scope IS NOT NULL, variables.key`,
-      [keys, ...has.parameters],
+      { instance: 'instance', key: 'key' },
+      `FROM (${sql}) ORDER BY scope IS NOT NULL, key`,
+      parameters,
     );
     for (const { instance, key } of variables) add(instance, { variable: key });
     return found;

@@ -7,6 +7,7 @@ import { BPMN_ELEMENT_TYPES } from '@grevy/protocol';
 import type { ElementInstanceRow } from '../../entities/element-instances/row.js';
 import { MAX_SCOPES_OF_EVENT } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
+import { rowsByInstance } from '../../storage/variables/relations.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
 
@@ -31,7 +32,7 @@ const ELEMENT = `SELECT e.key, e.instance, e.scope, e.element, e.type, m.element
  * overwrite it.
  */
 const LOOP_COUNTERS = `SELECT scope, coalesce((SELECT value FROM formerValues WHERE variable = v.key ORDER BY since LIMIT 1), value) AS value
-  FROM variables v INDEXED BY variablesByInstance
+  FROM ${rowsByInstance('v')}
   WHERE instance IN (SELECT value FROM json_each(?)) AND +name = (SELECT id FROM names WHERE name = 'loopCounter')
     AND scope IN (SELECT value FROM json_each(?))`;
 

@@ -5,6 +5,7 @@ import { JsonTree } from '@grevy/protocol/json-tree';
 import type { PathStep } from '@grevy/protocol/variable-path';
 import { MAX_CHANGED_PARTS_OF_LIST, MAX_EVENT_VALUES_LENGTH, MAX_VARIABLES_OF_EVENT } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
+import { variableWithKey } from '../../storage/variables/relations.js';
 import type { VariableChange } from './removed-variables.js';
 
 type Path = readonly PathStep[];
@@ -23,8 +24,8 @@ export interface EventVariables {
 }
 
 /** Selects the value that the variable `?1` got at the position `?2`, and its previous value. */
-const VALUES = `SELECT (SELECT n.name FROM variables v JOIN names n ON n.id = v.name WHERE key = ?1) AS name, since, value, isTruncated FROM (
-  SELECT since, value, isTruncated FROM variables WHERE key = ?1 AND since <= ?2 UNION ALL
+const VALUES = `SELECT (SELECT n.name FROM ${variableWithKey('?1', 'v')} JOIN names n ON n.id = v.name) AS name, since, value, isTruncated FROM (
+  SELECT since, value, isTruncated FROM ${variableWithKey('?1')} WHERE since <= ?2 UNION ALL
   SELECT * FROM (SELECT since, value, isTruncated FROM formerValues WHERE variable = ?1 AND since <= ?2 ORDER BY since DESC LIMIT 2))
   ORDER BY since DESC LIMIT 2`;
 

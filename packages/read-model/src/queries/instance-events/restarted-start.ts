@@ -5,6 +5,7 @@
 import { RESTART_POINTS } from '@grevy/protocol';
 import type { InstanceRestartRow, RestartLinkRow } from '../../entities/restarts/row.js';
 import type { Database } from '../../storage/sqlite.js';
+import { variablesOf } from '../../storage/variables/relations.js';
 import { keyTextOf } from '../result-rows.js';
 import type { CallTree } from './call-tree.js';
 import type { EventFacts } from './event-facts.js';
@@ -17,7 +18,7 @@ const TARGETS = `WITH restored AS MATERIALIZED (SELECT key, scope, element FROM 
   FROM restored r CROSS JOIN elements m ON m.id = element
   WHERE r.key NOT IN (SELECT scope FROM restored WHERE scope IS NOT NULL) GROUP BY element ORDER BY min(r.key)`;
 
-const REPLACED_VALUES = `WITH own AS MATERIALIZED (SELECT key, since FROM variables WHERE instance = ?1),
+const REPLACED_VALUES = `WITH own AS MATERIALIZED (SELECT key, since FROM ${variablesOf('= ?1')}),
   copies AS MATERIALIZED (SELECT * FROM own WHERE since < ?2
     UNION ALL SELECT key, f.since FROM own CROSS JOIN formerValues f ON variable = key AND f.since < ?2)
   SELECT since FROM copies WHERE since NOT IN (SELECT max(since) FROM copies GROUP BY key)

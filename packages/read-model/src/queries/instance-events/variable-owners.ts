@@ -8,6 +8,7 @@ import type { ElementInstanceRow } from '../../entities/element-instances/row.js
 import { JOB_STATES } from '../../entities/jobs/row.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import type { Database } from '../../storage/sqlite.js';
+import { variablesOf } from '../../storage/variables/relations.js';
 import { ACTOR_COLUMNS, type ActorColumns, actorOf, JOIN_ACTOR } from '../actor.js';
 import type { Arrivals } from './arrivals.js';
 import type { CallTree, TreeInstance } from './call-tree.js';
@@ -64,7 +65,7 @@ type Element = Pick<
  * Selects the current and former values of an instance's variables. A value that was written before the retained history begins
  * has no log position. It is left out, because it cannot be assigned to an event in the instance's timeline.
  */
-const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, actor, job, writer FROM variables WHERE instance = ?1)
+const WRITES = `WITH own AS MATERIALIZED (SELECT key, scope, since, changedMs, actor, job, writer FROM ${variablesOf('= ?1')})
   SELECT key, scope, since, changedMs, job, writer, ${ACTOR_COLUMNS},
     EXISTS (SELECT 1 FROM jobFailures f WHERE f.job = w.job AND f.since = w.since - 1) AS followsFailure FROM (
     SELECT * FROM own WHERE since > ?2 UNION ALL SELECT key, scope, f.since, f.changedMs, f.actor, f.job, f.writer

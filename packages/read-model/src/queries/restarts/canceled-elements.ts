@@ -19,6 +19,7 @@ import { MAX_RESTARTED_ELEMENTS } from '../../limits.js';
 import { WHOLE_FORMER_VALUE, WHOLE_VALUE } from '../../search/variable-value.js';
 import type { Database } from '../../storage/sqlite.js';
 import { ACTOR_KINDS, COMPLETED, TERMINATED } from '../../storage/states.js';
+import { rowsByInstance, variablesOf } from '../../storage/variables/relations.js';
 
 export interface Cancellation {
   readonly position: number;
@@ -92,9 +93,9 @@ const JOB_PRIORITIES = `
 const VARIABLES = `
   SELECT w.owner, n.name, w.value FROM (
     SELECT key, coalesce(scope, instance) AS owner, name, ${WHOLE_VALUE} AS value
-    FROM variables INDEXED BY variablesByInstance WHERE instance = ?1 AND owner IN ${LISTED} AND since <= ?3
+    FROM ${variablesOf('= ?1')} WHERE owner IN ${LISTED} AND since <= ?3
     UNION ALL SELECT v.key, coalesce(scope, instance) AS owner, name, ${WHOLE_FORMER_VALUE}
-    FROM variables v INDEXED BY variablesByInstance CROSS JOIN formerValues former ON former.variable = v.key
+    FROM ${rowsByInstance('v')} CROSS JOIN formerValues former ON former.variable = v.key
     WHERE instance = ?1 AND owner IN ${LISTED} AND v.since > ?3
       AND former.since = (SELECT max(since) FROM formerValues x WHERE x.variable = v.key AND x.since <= ?3)
   ) w CROSS JOIN names n ON n.id = w.name

@@ -17,6 +17,7 @@ import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { readGaps } from '../../storage/history-gaps.js';
 import type { Database } from '../../storage/sqlite.js';
 import type { UnknownOutcome } from '../../storage/states.js';
+import { rowsByInstance } from '../../storage/variables/relations.js';
 import { internalQuery } from '../erasure/internal-query.js';
 import { askOwnerOfInstance, type QueryDefinition } from '../query-definition.js';
 import { keyOf } from '../result-rows.js';
@@ -76,7 +77,7 @@ const FIRST_ELEMENT = `
 const END_OF_EVENT_VARIABLES = `
   SELECT coalesce(max(since), 0) AS position FROM (
     SELECT coalesce(min(f.since), v.since) AS since, coalesce(f.changedMs, v.changedMs) AS changedMs
-    FROM variables v INDEXED BY variablesByInstance LEFT JOIN formerValues f ON f.variable = v.key
+    FROM ${rowsByInstance('v')} LEFT JOIN formerValues f ON f.variable = v.key
     WHERE instance = ? AND scope = ? GROUP BY v.key)
   WHERE changedMs = ?`;
 

@@ -17,6 +17,7 @@ import type { InstanceRestartRow } from '../../entities/restarts/row.js';
 import { MAX_RESTARTED_STEPS } from '../../limits.js';
 import type { Database } from '../../storage/sqlite.js';
 import { COMPLETED, TERMINATED } from '../../storage/states.js';
+import { variablesOf } from '../../storage/variables/relations.js';
 import { UNLISTED_CONTENT, WAS_ACTIVATED } from './canceled-elements.js';
 
 /**
@@ -81,8 +82,8 @@ const STEPS = `
   WHERE instance = ? AND i.type IN (${typesLike(/TASK$|SUB_PROCESS|ACTIVITY$|BODY$|BOUNDARY_EVENT$/)}) LIMIT ${MAX_RESTARTED_STEPS + 1}`;
 
 const CHANGED_VARIABLES = `
-  SELECT DISTINCT n.name FROM variables v INDEXED BY variablesByInstance CROSS JOIN names n ON n.id = v.name
-  WHERE instance = ? AND since > ?`;
+  SELECT DISTINCT n.name FROM ${variablesOf('= ?1', 'v')} CROSS JOIN names n ON n.id = v.name
+  WHERE since > ?2`;
 
 const RUN_AS_A_WHOLE: readonly BpmnElementType[] = [...UNLISTED_CONTENT, 'CALL_ACTIVITY'];
 

@@ -10,6 +10,7 @@ import type { PartitionRow } from '../../storage/shared-rows.js';
 import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
 import { columnsOf } from '../../storage/table-columns.js';
 import { inTransaction } from '../../storage/transaction.js';
+import { MEMBERS, VARIABLE_ROWS } from '../../storage/variables/relations.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
 import { forReadableRows } from './readable-rows.js';
 import { repairPages } from './repair-pages.js';
@@ -157,7 +158,7 @@ function estimatePartitions(database: Database, purgeId: number): void {
     .prepare(
       `INSERT OR IGNORE INTO partitions (id, position, recordTimeMs, isRestoring, purgeId)
        SELECT key / ${KEYS_PER_PARTITION}, max(position), 0, 0, ?
-       FROM (${positions} UNION ALL SELECT key, since FROM variables) GROUP BY 1`,
+       FROM (${positions} UNION ALL SELECT key, since FROM ${VARIABLE_ROWS} UNION ALL SELECT key, since FROM ${MEMBERS}) GROUP BY 1`,
     )
     .run(purgeId);
 }

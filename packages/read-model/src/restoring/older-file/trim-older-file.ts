@@ -27,7 +27,7 @@ const ENDED_OUTSIDE_GAPS = `
  * have survived. Retention would never remove those orphaned rows.
  */
 const WITHOUT_INSTANCE = `
-  ${['elementInstances', 'variables', 'jobs', 'userTasks', 'incidents', 'takenFlows']
+  ${['elementInstances', 'variables', 'variableDocuments', 'jobs', 'userTasks', 'incidents', 'takenFlows']
     .map((table) => `SELECT instance AS key FROM ${table}`)
     .join(' UNION ')}
   EXCEPT SELECT key FROM processInstances EXCEPT SELECT key FROM newer.processInstances`;

@@ -1,5 +1,5 @@
 /** A read model whose database is in memory and in this thread. It uses the real server's projection and queries. */
-import { type AnyRecord, expandDocuments, type Runtime } from '@grevy/protocol';
+import type { AnyRecord, Runtime } from '@grevy/protocol';
 import {
   type Change,
   decodeResult,
@@ -36,8 +36,7 @@ export class MemoryReadModel extends RequestingReadModel implements ReadModel {
   }
 
   apply(record: AnyRecord): void {
-    for (const each of expandDocuments([record]))
-      this.#attempt(() => this.#projectionOf(record.partitionId).apply(each));
+    this.#attempt(() => this.#projectionOf(record.partitionId).apply(record));
     // Waiting readers are notified only after the current log batch, because a real server also applies whole batches.
     if (this.#waiting.size > 0) this.runtime.defer(() => [...this.#waiting].forEach((check) => check()));
     if (this.#isWritePlanned) return;
