@@ -49,6 +49,14 @@ it('reads a whole form, wherever a slice ends', { tags: 'long' }, async () => {
   }
 });
 
+it.each(['', ' ', '\r\n', '\r\nepilogue'])(
+  'reads a form whose closing boundary is followed by %j',
+  async (end) => {
+    const bytes = form([['name=a', 'x']]).subarray(0, -2);
+    expect(await partsOf([bytes, Buffer.from(end)])).toEqual([{ name: 'a', content: 'x' }]);
+  },
+);
+
 it.each([
   ['filename="a; name=b.txt"', 'a; name=b.txt'],
   ['filename="März \\"1\\" %22 100%.pdf"', 'März "1" " 100%.pdf'],

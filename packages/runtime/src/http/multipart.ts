@@ -90,6 +90,8 @@ export async function* readForm(
       yield* takePieces(parts);
     }
   }
+  // If no line break follows the closing boundary, the last part ends only now, and the splitter waits until that end is read.
+  parts.at(-1)?.stream.resume();
   splitter.end();
   if (!(await isWhole)) throw new MalformedFormError('it ends before its closing boundary');
   if (parts.some(({ isAnnounced }) => !isAnnounced)) throw new MalformedFormError('a part has no headers');
