@@ -19,11 +19,7 @@ it.each([
     Buffer.of(...SNAPPY_HEADER, 0, 0, BLOCK.length >> 8, BLOCK.length, ...BLOCK),
   ],
   ['LZ4', decompressLz4, compressFrameSync(TEXT)],
-  [
-    'Zstandard',
-    decompressZstd,
-    Buffer.from('28b52ffd607016750000306f726465722001006797be1401', 'hex'),
-  ],
+  ['Zstandard', decompressZstd, Buffer.from('28b52ffd607016750000306f726465722001006797be1401', 'hex')],
 ])(
   'rejects truncated %s, comes to an end with garbled batches, and reads the next',
   async (_, decompress, valid) => {

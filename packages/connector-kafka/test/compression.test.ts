@@ -18,11 +18,7 @@ it.each([
     Buffer.concat([Buffer.from('\x82SNAPPY\0\0\0\0\x01\0\0\0\x01', 'latin1'), BLOCK, BLOCK]),
   ],
   ['LZ4', decompressLz4, compressFrameSync(TEXT)],
-  [
-    'Zstandard',
-    decompressZstd,
-    Buffer.from('28b52ffd607016750000306f726465722001006797be1401', 'hex'),
-  ],
+  ['Zstandard', decompressZstd, Buffer.from('28b52ffd607016750000306f726465722001006797be1401', 'hex')],
 ])('reads %s, unless it is truncated', async (_, decompress, batch) => {
   expect(String(await decompress(batch))).toBe(TEXT);
   await expect(decompress(batch.subarray(0, -9))).rejects.toThrow();

@@ -28,10 +28,10 @@ describe('a copy that differs from its source', () => {
     expect(keptIn(scene.edit(NEW, ALL))).toEqual([]);
   });
 
-  it('is only reported if a worker has had its job', () => {
-    expect(keptIn(new Scene(task(IBAN)).fail({ account: 'own' }).edit(NEW, ALL))).toEqual([
-      'COPY account pay',
-    ]);
+  it('rejects the edit also if a worker has set it, and is reported if the edit is forced', () => {
+    const scene = new Scene(task(IBAN)).fail({ account: 'own' });
+    expect(scene.edit(NEW, ALL).reason).toMatchObject({ kind: 'OUTDATED_COPIES' });
+    expect(keptIn(scene.edit(NEW, { ...ALL, isForced: true }))).toEqual(['COPY account pay']);
   });
 
   it('is ignored in a called process that neither reads nor returns it', () => {

@@ -4,11 +4,14 @@ import { parseXml } from '@grevy/xml';
 import { vi } from 'vitest';
 
 class ParsedElement {
-  constructor(private readonly source) {
+  constructor(
+    private readonly source,
+    readonly parentElement = null,
+  ) {
     this.id = source.attribute('id') ?? '';
     this.localName = source.localName;
     this.namespaceURI = source.namespace;
-    this.children = source.children.map((child) => new ParsedElement(child));
+    this.children = source.children.map((child) => new ParsedElement(child, this));
     this.descendants = this.children.flatMap((child) => [child, ...child.descendants]);
     this.textContent = source.text() + this.children.map((child) => child.textContent).join('');
   }

@@ -72,7 +72,11 @@ it.each([
     { jobs: [{ completed: 1, open: 0 }], incident: { errorType: 'IO_MAPPING_ERROR', isOfJob: false } },
   ],
   [`${JOB} in.x="=total"`, undefined, { type: 'SERVICE_TASK', variables: [['x', '1']] }],
-  ['userTask native=true assignee=ada', undefined, { userTask: { isCompleted: false, assignee: 'ada' } }],
+  [
+    'userTask native=true assignee=ada',
+    undefined,
+    { userTask: { isCompleted: false, attributes: { assignee: 'ada' } } },
+  ],
   [
     'receiveTask message=m correlationKey="=total"',
     undefined,

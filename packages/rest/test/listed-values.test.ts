@@ -44,7 +44,12 @@ it.each([
 });
 
 it('offers no candidate who has left, and limits the others only for a clerk', () => {
-  const directory = { visibilityFor: () => () => true, ids: () => [], hasLeft: (id) => id === 'bo' };
+  const directory = {
+    visibilityFor: () => () => true,
+    ids: () => [],
+    hasLeft: (id) => id === 'bo',
+    isUnknownAtProvider: () => false,
+  };
   const tasks = [{ assignee: 'bo', candidateUsers: ['ada'], candidateGroups: [] }];
   const [ada, sales] = [
     { type: 'USER', id: 'ada', name: null },
