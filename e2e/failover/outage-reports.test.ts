@@ -109,14 +109,14 @@ describe.skipIf(!HAS_TOOLS)('the reports of health', () => {
     const gateway = await startGateway({ GREVY_CLUSTER_SECRET: undefined });
     const cause = expect.stringMatching(/(no|any) broker.*GREVY_CLUSTER_SECRET/i);
 
-    expect(await grevy(gateway, 'status')).toEqual({ exitCode: 0, text: cause });
+    expect(await grevy(gateway, 'status')).toEqual({ exitCode: 1, text: cause });
     expect(await grevy(gateway, 'cluster', 'status')).toEqual({ exitCode: 1, text: cause });
     expect(await grevy(gateway, 'problems')).toEqual({ exitCode: 1, text: cause });
     for (const failed of [await deploy(gateway), await grevy(gateway, 'create', 'order')]) {
       expect(failed).toEqual({ exitCode: 1, text: cause });
       expect(failed.text).not.toMatch(/Allow more time|grevy start/);
     }
-    await expectMonitor(gateway, /Unavailable.*No broker/s, /GREVY_CLUSTER_SECRET/);
+    await expectMonitor(gateway, /Unavailable.*reaches no broker/s, /GREVY_CLUSTER_SECRET/);
     expect(await firingAlerts(gateway, cluster.broker(0))).toContain('GrevyServerNotReady');
     await expect
       .poll(gateway.output, EVENTUALLY)

@@ -311,6 +311,12 @@ export const STEP_CATCH_UP_MS = 5_000;
 export const STEP_RETRY_MS = 500;
 
 /**
+ * For its first `totalMs`, a wait for a reply has each new record written to the read model at once. It asks for the next record
+ * in rounds, with a pause between them.
+ */
+export const EAGER_WAIT = { totalMs: 2_000, roundMs: 100, pauseMs: 1 } as const;
+
+/**
  * A request that waits for a process instance's next step reads the instance again while parallel tasks are still being created.
  * These are the delay between those reads in ms, and their maximum number.
  */
@@ -329,3 +335,22 @@ export const MAX_INSTANCE_CHECK_PAUSE_MS = 5_000;
  * of the previous check.
  */
 export const RETENTION_CHECK_WAIT_MS = 200;
+
+/** How a node copies the rules of its installation (ADR 340). */
+export const RULES_SYNC = {
+  /** A change is published to all nodes. This poll only makes up for a lost notification, and lets an idle cluster stay idle. */
+  pollMs: 30_000,
+  minRetryMs: 50,
+  maxRetryWhileUnknownMs: 250,
+  timeoutMs: 3_000,
+  /** How long a starting node waits for partition 1, or for the first rules, before it goes by the brokers' copies. */
+  leaderWaitMs: 5_000,
+  /** How long a starting node waits for the rules before it opens its ports, only to refuse its clients. */
+  startWaitMs: 10_000,
+} as const;
+
+/** How long a node may state another value than the installation has before that is a problem. A rollout should fit into it. */
+export const MAX_RULE_DISAGREEMENT_MS = 5 * 60_000;
+
+/** The pause before the ports are opened again, if that has failed after a change of the rules. */
+export const REOPEN_PORTS_RETRY_MS = 1_000;

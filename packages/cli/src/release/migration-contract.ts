@@ -4,7 +4,7 @@
  */
 import { groupedByVariable, type MigrationVariables, type ProcessInstance } from '@grevy/api';
 import type { Contract } from '@grevy/bpmn/data-flow';
-import { readContract, readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
+import { readContractFile } from '@grevy/gateway/model-check/contract/read-contract';
 import { MigrationTarget, type TargetPlan } from '@grevy/gateway/model-check/release/migration-target';
 import {
   loadOpenFiles,
@@ -13,9 +13,9 @@ import {
   type RunningServer,
 } from '@grevy/gateway/model-check/release/running-server';
 import { messageOf } from '@grevy/protocol/message-of';
-import { join } from 'node:path';
-import { orDefaultFolder } from '../check/default-folder.js';
+import { readProjectContract } from '../check/project-contract.js';
 import { DRY_RUN_INSTANCES_PER_REQUEST } from '../limits.js';
+import { undefinedIfRejected } from '../rest/rest-client.js';
 import { CommandFailure } from '../terminal/failure.js';
 
 type Plan = TargetPlan & { readonly targetProcessDefinitionKey: string };
@@ -32,9 +32,7 @@ export async function withContractVariables(
   plan: Plan,
   server: RunningServer,
 ): Promise<MigrationVariables> {
-  const { contract, problems } = await (file === undefined
-    ? readContract((await orDefaultFolder([])).map((folder) => join(folder, '*.bpmn')))
-    : readContractFile(file));
+  const { contract, problems } = await (file === undefined ? readProjectContract() : readContractFile(file));
   if (file !== undefined && contract === undefined)
     throw new CommandFailure(`${file}: ${problems[0]?.message ?? 'The file declares no variables.'}`);
   if (contract === undefined && problems.length === 0) return found;
@@ -76,6 +74,7 @@ async function checkVariables(
   const isCalled = rows.every((row) => row.parentProcessInstanceKey !== null);
   for (const source of new Set(rows.map((row) => row.processDefinitionKey))) {
     const keys = rows.flatMap((row) => (row.processDefinitionKey === source ? row.processInstanceKey : []));
+    const own = await server.modelsOf(source).catch(undefinedIfRejected());
     for (let first = 0; first < keys.length; first += DRY_RUN_INSTANCES_PER_REQUEST) {
       const processInstanceKeys = keys.slice(first, first + DRY_RUN_INSTANCES_PER_REQUEST);
       for (const group of await server.statesOf(source, { paths: target.paths, processInstanceKeys })) {
@@ -86,7 +85,11 @@ async function checkVariables(
           count,
           processInstanceKeys: [processInstanceKey],
         });
-        const { missingVariables, keptModels } = target.check({ ...stateOf(group), isCalled }, openLinks);
+        const { missingVariables, keptModels } = target.check(
+          { ...stateOf(group), isCalled },
+          openLinks,
+          own,
+        );
         results.push({
           missingVariables: missingVariables.map(counted),
           keptModels: keptModels.map(counted),

@@ -30,6 +30,7 @@ import { LIVE_OPERATIONS } from './grevy/live.js';
 import { MESSAGE_OVERVIEW_OPERATION } from './grevy/messages.js';
 import { RUNNING_VERSION_OPERATIONS } from './grevy/running-versions.js';
 import { MIGRATION_OPERATIONS } from './grevy/migration.js';
+import { MODIFICATION_OPERATIONS } from './grevy/modification.js';
 import { BATCH_COUNT_OPERATIONS } from './grevy/batch-counts.js';
 import { DOCUMENT_ADMINISTRATION_OPERATIONS } from './grevy/documents.js';
 import { ERASURE_OPERATIONS } from './grevy/erasure.js';
@@ -38,7 +39,9 @@ import { AUDIT_GROUP_OPERATIONS } from './grevy/audit-groups.js';
 import { INCIDENT_JOB_AND_COMMAND_OPERATIONS } from './grevy/incidents-jobs-commands.js';
 import { JOB_POLICY_CHANGE_OPERATIONS } from './grevy/job-policy-changes.js';
 import { CORRECTION_OPERATIONS } from './grevy/correction.js';
+import { ROW_SKIP_OPERATIONS } from './grevy/row-skip.js';
 import { JOB_RECOVERY_OPERATIONS } from './grevy/job-recovery.js';
+import { CASE_OPERATIONS } from './grevy/cases.js';
 import { NEXT_STEP_OPERATION } from './grevy/next-step.js';
 import { REQUEST_OPERATIONS } from './grevy/requests.js';
 import { SCHEDULE_OPERATIONS } from './grevy/schedules.js';
@@ -105,12 +108,15 @@ const SINGLE: readonly Operation[] = [
   ...PEOPLE_OPERATIONS,
   ...INSTANCE_OPERATIONS,
   ...MIGRATION_OPERATIONS,
+  ...MODIFICATION_OPERATIONS,
   ...REQUEST_OPERATIONS,
   ...SCHEDULE_OPERATIONS,
   NEXT_STEP_OPERATION,
+  ...CASE_OPERATIONS,
   ...TIMER_OPERATIONS,
   ...JOB_POLICY_CHANGE_OPERATIONS,
   ...CORRECTION_OPERATIONS,
+  ...ROW_SKIP_OPERATIONS,
   ...JOB_RECOVERY_OPERATIONS,
   MESSAGE_OVERVIEW_OPERATION,
   ...DEFINITION_OPERATIONS,

@@ -2,7 +2,7 @@
  * Brings messages and the subscriptions of waiting elements together, on the partition of their correlation key
  * (spec 12 §12.2.2, §12.3.3).
  */
-import { type Key, type MessageValue, partitionOfKey } from '@grevy/protocol';
+import { type Key, type MessageValue, NO_KEY, partitionOfKey } from '@grevy/protocol';
 import { invariant } from '../../failure.js';
 import type { Processing } from '../../kernel/processing.js';
 import type { MessageSubscription } from '../../state/message-subscriptions.js';
@@ -19,7 +19,7 @@ export function correlate(
 ): MessageSubscription['value'] {
   const offer = offerOf(message, subscription.value.fingerprint);
   invariant(offer !== undefined, 'Expected a message to be given only to a subscription that it is for');
-  return correlateOffer(processing, subscription, messageKey, offer);
+  return correlateOffer(processing, subscription, messageKey, offer, message.traceparent);
 }
 
 function correlateOffer(
@@ -27,14 +27,19 @@ function correlateOffer(
   { key, value }: MessageSubscription,
   messageKey: Key,
   offer: Offer,
+  traceparent: string,
 ): MessageSubscription['value'] {
-  const correlating = { ...value, messageKey, ...offer };
+  const correlating = { ...value, messageKey, ...offer, traceparent };
   processing.event('MESSAGE_SUBSCRIPTION', 'CORRELATING', key, correlating);
   return correlating;
 }
 
-export function sendToElement(processing: Processing, correlating: MessageSubscription['value']): void {
-  send(processing, correlateCommand(correlating, processing.state));
+export function sendToElement(
+  processing: Processing,
+  correlating: MessageSubscription['value'],
+  senderKey: Key = NO_KEY,
+): void {
+  send(processing, correlateCommand(correlating, processing.state, senderKey));
 }
 
 /** Gives the subscription the oldest buffered message that its process has not got yet; returns whether there was one. */
@@ -69,7 +74,7 @@ export function passMessageOn(processing: Processing, ended: MessageSubscription
   awaitInstead(processing, ended, next);
   const correlating =
     message === undefined
-      ? correlateOffer(processing, next, messageKey, { variables, offeredTo })
+      ? correlateOffer(processing, next, messageKey, { variables, offeredTo }, value.traceparent)
       : correlate(processing, next, messageKey, message);
   sendToElement(processing, correlating);
 }
