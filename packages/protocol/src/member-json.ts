@@ -27,7 +27,8 @@ export function memberJsonWriter(document: VariableValue, format: RecordFormat):
   scratch.writeText(variable.toJson({ ...document, value: NO_JSON }, format).slice(BLANK_START.length));
   const bytes = scratch.bytes();
   const shared = bytes.subarray(textBytes);
-  const bytesBetween = (from = 0, to = 0) => (textBytes === text.length ? to - from : utf8Size(text.slice(from, to)));
+  const bytesBetween = (from = 0, to = 0) =>
+    textBytes === text.length ? to - from : utf8Size(text.slice(from, to));
   let [index, nameStart] = [0, 1];
   return (target) => {
     const valueStart = nameStart + bytesBetween((ends[index - 1] ?? 0) + 1, starts[index]);

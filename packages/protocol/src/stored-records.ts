@@ -18,11 +18,7 @@ import { type AnyRecord, RECORD_TYPES, type RecordEnvelope } from './record.js';
 import { DEFAULT_RECORD_FORMAT, type RecordFormat } from './schema/since.js';
 import type { ValueType } from './value-types.js';
 import { variable, variableIntents, type VariableValue } from './values/variable.js';
-import {
-  documentMembers,
-  expandDocument,
-  isDocumentCreated,
-} from './variable-documents.js';
+import { documentMembers, expandDocument, isDocumentCreated } from './variable-documents.js';
 
 /**
  * Remembers what exporters have asked for so far: the JSON of certain value types, or decoded records. When the next batch is
@@ -250,7 +246,9 @@ function readEnvelopes(payload: Uint8Array): readonly RecordEnvelope[] {
   while (!reader.atEnd) {
     const header = readHeader(reader);
     if (header.kind.intent === 'DOCUMENT_CREATED') {
-      forEachMember(header, readDocument(reader), reader, (member) => envelopes.push(envelopeOf(member, reader)));
+      forEachMember(header, readDocument(reader), reader, (member) =>
+        envelopes.push(envelopeOf(member, reader)),
+      );
       continue;
     }
     envelopes.push(envelopeOf(header, reader));

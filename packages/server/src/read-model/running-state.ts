@@ -130,10 +130,8 @@ function variablesOf(state: EngineState, scopeKey: Key): { key: Key; value: Valu
   const { processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId } =
     state.instanceOf(scopeKey).value;
   const owner = { scopeKey, processInstanceKey, processDefinitionKey, bpmnProcessId, tenantId };
-  return state
-    .localVariables(scopeKey)
-    .map(({ key, name, value }) => ({
-      key,
-      value: VALUE_TYPES.VARIABLE.value.create({ ...owner, name, value }),
-    }));
+  return state.localVariables(scopeKey).map(({ key, name, value }) => ({
+    key,
+    value: VALUE_TYPES.VARIABLE.value.create({ ...owner, name, value }),
+  }));
 }
