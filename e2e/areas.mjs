@@ -131,6 +131,7 @@ export const LAWS = {
   'the rules of an installation': 'e2e/security/stored-rules.test.ts',
   "failovers, with the chart's values": 'e2e/install/chart-gateways.test.ts',
   'a process gets what its form showed': 'e2e/pages/form-law.test.ts',
+  'documents of variables': 'packages/simulator/test/variable-documents.system.test.ts',
   'a Java client': 'e2e/clients/java-client-8.5.test.ts',
 };
 
