@@ -182,7 +182,7 @@ describe.skipIf(!HAS_TOOLS)('the reports of health', () => {
     expect(await grevy(broker, 'cluster', 'status')).toEqual(reported);
     expect((await grevy(broker, 'problems')).text).toMatch(/no leader|unhealthy/);
     expect(await deploy(broker)).toEqual({ ...reported, exitCode: 1 });
-    await expectMonitor(broker, /Partition 1 is down/, /The cluster needs attention/);
+    await expectMonitor(broker, /Partitions 1 and 2 are down/, /The cluster needs attention/);
     await expect.poll(() => firingAlerts(broker), EVENTUALLY).toContain('GrevyClusterDown');
     await expect.poll(broker.output, EVENTUALLY).toMatch(/majority of its replicas/);
   });

@@ -5,7 +5,7 @@ tests:
     input_series:
       - series: up{job="grevy", instance="d"}
         values: 1x19 0x40
-      - series: grevy_cluster_configuration_version{job="grevy", instance="d"}
+      - series: grevy_server_ready{job="grevy", instance="d"}
         values: 1x19
       - series: up{job="other", instance="x"}
         values: 0x60

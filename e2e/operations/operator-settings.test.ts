@@ -64,13 +64,14 @@ describe('zeebe.broker.exporting.skipRecords', () => {
     'keeps a record from all exporters (%s)',
     async (...args) => {
       const file = join(directory, `records${args[0] ?? ''}.jsonl`);
-      await given([...args, '--records', file], { ZEEBE_BROKER_EXPORTING_SKIPRECORDS: '1,3' });
+      await given([...args, '--records', file], { ZEEBE_BROKER_EXPORTING_SKIPRECORDS: '3,5' });
 
-      await resolveNothing();
-      await resolveNothing();
+      for (let sent = 0; sent < 3; sent++) await resolveNothing();
 
-      await recordOf(file, ({ position }) => position === 4);
-      expect((await recordsIn(file)).map(({ position }) => position)).toEqual([2, 4]);
+      // With a data directory, the first two records store the rules, which no exporter gets.
+      await recordOf(file, ({ position }) => position === 6);
+      const positions = (await recordsIn(file)).map(({ position }) => position);
+      expect(positions.filter((position) => position > 2 && position <= 6)).toEqual([4, 6]);
     },
   );
 });
