@@ -448,6 +448,7 @@ describe('a name that is new', () => {
     'retry KEY --set adress=DE --dry-run',
     'set-variables KEY --set empty.a=3 --json',
     'set-variables KEY --set address.id=3',
+    'set-variables KEY --set aproved=3',
   ])('is rejected in a script: %s', async (line) => {
     const id = `unknown_${line.replaceAll(/\W/g, '')}`;
     const key = await failed(id, 'in.to="=address" in.id="=order.id"', { address, empty: {} });
@@ -465,6 +466,16 @@ describe('a name that is new', () => {
 
     expect(await grevy(`retry ${key} ${edits} --create --json`)).toMatchObject({ exitCode: 0, stderr: '' });
     expect(await failJobs('added')).toMatchObject([{ address: { zip: 1 }, totl: 2, empty: { a: 3 } }]);
+  });
+
+  it('is a variable of set-variables only if the model reads it or the script says so', async () => {
+    const key = await failed('first', 'in.limit="=approved"', {});
+    const exitCodeOf = async (flags: string) => (await grevy(`set-variables ${key} ${flags}`)).exitCode;
+
+    const flags = ['--set aproved=3', '--set approved=3', '--set note=4 --create'];
+    expect(await Array.fromAsync(flags, exitCodeOf)).toEqual([1, 0, 0]);
+    await grevy(`retry ${key}`);
+    expect(await failJobs('first')).toEqual([{ approved: 3, limit: 3, note: 4 }]);
   });
 
   it('is added by a script if the model reads it, also through a copy', async () => {

@@ -72,12 +72,10 @@ export async function setVariables(
         throw new CommandFailure(`No running ${selection.noun} has the key ${key}.`);
       const keys = found.map(({ processInstanceKey }) => processInstanceKey);
       update.edits = await edits.typed((path) => storedTypesAt(path, keys, rest));
-      // New variables are the everyday use of this command, so only new fields need a confirmation.
-      const fields = edits.setPaths.filter(({ length }) => length > 1 && options.ifMissing !== true);
       const processDefinitionKeys = found.map(({ processDefinitionKey }) => processDefinitionKey);
       const dryRun = () => update.sendTo(String(found[0]?.[selection.keyField]), true);
       await confirmNewNames(
-        fields,
+        options.ifMissing === true ? [] : edits.setPaths,
         { processInstanceKeys: keys, processDefinitionKeys, dryRun },
         rest,
         options,

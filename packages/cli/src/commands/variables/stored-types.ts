@@ -56,7 +56,7 @@ export async function instancesWith(
 
 /**
  * Returns the names beside a path that none of the instances has: the other fields of its object, or the other variables. The
- * result is undefined if the path exists, and if the user cannot see the object or the instance that would get it.
+ * result is undefined if the path exists, and if the user cannot see the object that would get it.
  */
 export async function namesBesideNew(
   [name, ...steps]: VariablePath,
@@ -76,7 +76,7 @@ export async function namesBesideNew(
   if (last === undefined)
     for await (const variable of variablesNamed(undefined, processInstanceKeys.slice(0, 1), false, rest))
       names.add(variable.name);
-  return isSeen || names.size > 0 ? [...names].sort() : undefined;
+  return isSeen || last === undefined ? [...names].sort() : undefined;
 }
 
 async function* variablesNamed(

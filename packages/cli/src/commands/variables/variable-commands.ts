@@ -29,7 +29,7 @@ export function addEditOptions(command: Command): Command {
       'change a variable or a field, such as items[1].price=30, which keeps its type; path:=JSON sets any type',
       repeated,
     )
-    .option('--create', 'let --set create fields that neither a model nor the contract names')
+    .option('--create', 'let --set create variables and fields that neither a model nor the contract names')
     .option('--unset <path>', 'remove a variable, a field or an item', repeated)
     .option('--expect <path=value>', 'change nothing unless the path still has this value', repeated)
     .option('--refresh-copies', 'give running steps and called processes the new values (the default)')
