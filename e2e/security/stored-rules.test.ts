@@ -182,3 +182,20 @@ test('a single server keeps its history and its rules through a misspelling and 
     origin: 'stored, from broker 0',
   });
 });
+
+test('the start log of a single server is true under the stored rules', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'grevy-rules-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const logOf = async (env: Record<string, string>) => {
+    const server = await startServer(['--data', directory], env);
+    await server.stop();
+    return server.output();
+  };
+  expect(await logOf(RULES)).toMatch(/has stored its first rules: .*maskedVariables is \\?"iban/);
+
+  const log = await logOf({ GREVY_REST_MASKEDVARIABLES: 'pin' });
+
+  expect(log).toMatch(/Compatibility: 8\.9 \(implied by the rule .*Exporters see 8\.3/);
+  expect(log.match(/but the management port does not/g)).toHaveLength(1);
+  expect(log).toMatch(/WARN.*maskedVariables has changed from .*iban.* to .*pin.*less strict/);
+});

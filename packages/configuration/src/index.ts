@@ -8,9 +8,15 @@ export {
 export { Configuration, type GivenValue } from './configuration.js';
 export { ConfigurationError } from './configuration-error.js';
 export { decideRules, rulesOfGateway } from './installation/decide-rules.js';
-export { differingRules, type RuleValue, type Rules } from './installation/rule-values.js';
+export { differingRules, isLoosened, type RuleValue, type Rules } from './installation/rule-values.js';
 export { describeRules, missingSecrets, ruledConfiguration } from './installation/ruled-configuration.js';
-export { overruled, type Statement, statementOf, unmentioned } from './installation/statement.js';
+export {
+  overruled,
+  overruledOnGateway,
+  type Statement,
+  statementOf,
+  unmentioned,
+} from './installation/statement.js';
 export { configuredDefaultBackoff, configuredJobPolicies, jobDurationNotices } from './job-policies.js';
 export { readConfiguration, type ConfigurationSources } from './read-configuration.js';
 export { configurationSchema } from './report/configuration-schema.js';

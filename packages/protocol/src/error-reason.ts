@@ -26,7 +26,8 @@ const WORDINGS = {
     'The session cannot be checked, because partition 1 does not respond. Please try again later.',
   RULES_UNKNOWN:
     'This server serves nobody before it has the rules of the installation. Either partition 1 has no leader, or this server ' +
-    'reaches no broker, for example because its contact points or its GREVY_CLUSTER_SECRET are wrong. Please try again later.',
+    'reaches no broker, for example because its contact points or its GREVY_CLUSTER_SECRET are wrong, or because a single server ' +
+    'lacks zeebe.broker.gateway.enable=false. Please try again later.',
   NO_READ_MODEL:
     'This request needs secondary storage, but this server has no read model, so it accepts only single commands (setting grevy.readModel.enabled).',
   ON_HOLD: 'The server is on hold for {}',

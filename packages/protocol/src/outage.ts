@@ -19,7 +19,8 @@ export const DOWN_BROKERS_TRAILER = 'grevy-down-brokers';
 
 /** The possible reasons why a gateway sees no broker. Only the log of the gateway's `nats-server` shows which reason applies. */
 export const NO_BROKER_CAUSES =
-  'the brokers are down, or its contact points, its GREVY_CLUSTER_SECRET, its certificate or its security settings do not match theirs';
+  'the brokers are down, or its contact points, its GREVY_CLUSTER_SECRET, its certificate or its security settings do not match theirs, ' +
+  'or the broker is a single server without zeebe.broker.gateway.enable=false';
 
 /** The node IDs of all members, including those that are down. */
 export function memberIdsOf({ brokerIds, clusterSize }: ClusterTopology): readonly number[] {

@@ -19,12 +19,7 @@ export function openManagementPort(
   const hostNames = [host, advertisedHost, hostname(), ...configured];
   const { managementToken: token, logger, managementLogger = logger } = options;
   if (token !== undefined) checkManagementToken(token);
-  else if (isProtected(options)) {
-    logger.warn(
-      {},
-      'The API requires a sign-in, but the management port does not: whoever reaches it can use its endpoints. Set grevy.management.token.',
-    );
-  }
+  else warnOfOpenPort(options);
   return ManagementServer.start({
     host,
     port,
@@ -36,4 +31,22 @@ export function openManagementPort(
     closedBecause: () => options.rules?.refusalOfOperators,
     logger: { info: (...line) => managementLogger.info(...line), warn: (...line) => logger.warn(...line) },
   });
+}
+
+/** Warns as soon as the rules protect the API, unless they also close this port for lack of a token. */
+function warnOfOpenPort(options: ServerOptions): void {
+  const { rules, logger } = options;
+  let wasExposed = false;
+  const check = (): void => {
+    const isExposed =
+      rules?.refusalOfOperators === undefined && isProtected({ ...options, ...rules?.options });
+    if (isExposed && !wasExposed)
+      logger.warn(
+        {},
+        'The API requires a sign-in, but the management port does not: whoever reaches it can use its endpoints. Set grevy.management.token.',
+      );
+    wasExposed = isExposed;
+  };
+  check();
+  rules?.onChange(check);
 }

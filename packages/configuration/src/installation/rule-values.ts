@@ -104,6 +104,14 @@ export function stricterOf(
   }
 }
 
+/** Whether a rule protects less, or keeps data for a shorter time, than it did before. */
+export function isLoosened(name: string, before: Rules, after: Rules): boolean {
+  const entry = ruleEntryOf(name);
+  // A process without an entry of its own has the general retention.
+  const valueIn = (rules: Rules) => rules[name] ?? (isOfProcess(name) ? rules[RETENTION] : undefined);
+  return entry !== undefined && stricterOf(entry, valueIn(after), valueIn(before)) !== valueIn(after);
+}
+
 function meaningOf({ name, setting, rule }: RuleEntry, value: RuleValue | undefined): unknown {
   if (name === AUTHENTICATION) return value ?? 'none';
   if (rule.ofNode === 'secret') return value;

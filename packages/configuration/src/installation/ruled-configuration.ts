@@ -91,7 +91,7 @@ function withAuthentication(configuration: Configuration, own: Configuration, mo
     inheritsNewerMethod && configuration.given(compatibility) === undefined
       ? configuration.withValue(compatibility, {
           raw: '8.9',
-          origin: { kind: 'derived', reason: AUTHENTICATION },
+          origin: { kind: 'derived', reason: `implied by the rule ${AUTHENTICATION}` },
         })
       : configuration;
   if (authenticationModeOf(compatible) === mode) return compatible;

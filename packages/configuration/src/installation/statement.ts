@@ -62,6 +62,13 @@ export function overruled({ values }: Statement, rules: Rules): readonly string[
   });
 }
 
+/** A gateway's list, such as that of its masks, is added to the installation's, so it need not repeat the other entries. */
+export function overruledOnGateway(statement: Statement, rules: Rules): readonly string[] {
+  return overruled(statement, rules).filter(
+    (name) => statement.values[name] === null || ruleEntryOf(name)?.rule.stricter !== 'more',
+  );
+}
+
 /** Returns the names of the rules that apply although a node's settings do not mention them. */
 export function unmentioned({ values, authentication }: Statement, rules: Rules): readonly string[] {
   return Object.keys(rules).filter(

@@ -38,19 +38,28 @@ import { retentionWarnings } from './read-model-options.js';
 import { effectiveRules, ruledOptions } from './rules-options.js';
 import { withTracing } from './tracing-options.js';
 
-export interface LoadedConfiguration {
-  readonly server: Omit<ServerOptions, 'logger'>;
-  /** The settings of a standalone gateway, or undefined for a server with a broker. */
-  readonly standaloneGateway: StandaloneGatewaySettings | undefined;
-  /** The option that makes the server follow the rules of its installation. Data in memory has none to remember. */
-  readonly rules: EffectiveRules | undefined;
-  readonly log: LogSettings;
+/** What a node tells its operator about the settings with which it runs. */
+interface SettingsReport {
   /** The value of `grevy.compatibility`, and where it comes from. */
   readonly compatibility: { readonly version: string; readonly origin: string };
   /** Warnings for the user, for example about settings that have no effect. */
   readonly notices: readonly string[];
   /** Every setting with its value and origin, secrets masked. */
   readonly effective: readonly EffectiveSetting[];
+}
+
+/** The inherited report is about the node's own settings. */
+export interface LoadedConfiguration extends SettingsReport {
+  readonly server: Omit<ServerOptions, 'logger'>;
+  /** The settings of a standalone gateway, or undefined for a server with a broker. */
+  readonly standaloneGateway: StandaloneGatewaySettings | undefined;
+  /** The option that makes the server follow the rules of its installation. Data in memory has none to remember. */
+  readonly rules: EffectiveRules | undefined;
+  readonly log: LogSettings;
+  /** Those of the notices that no rule of the installation can change. */
+  readonly noticesOfNode: readonly string[];
+  /** Returns the report under the rules that the node follows. It leaves out `noticesOfNode`. */
+  reportUnderRules(): SettingsReport;
 }
 
 /**
@@ -66,25 +75,40 @@ export function loadConfiguration(sources: ServerSources): LoadedConfiguration {
   );
   const standaloneGateway = standaloneGatewayOptions(configuration);
   const isAlone = server.cluster === undefined && standaloneGateway === undefined;
+  const rules =
+    data.path === undefined && isAlone ? undefined : effectiveRules(configuration, server, sources);
+  const noticesOfNode = [
+    ...notices,
+    ...exporterNotices(configuration),
+    ...data.notices,
+    ...unknownLeafNotices(configuration),
+  ];
+  const own = reportOf(configuration, isAlone, sources);
   return {
+    ...own,
+    notices: [...noticesOfNode, ...own.notices],
     server,
     standaloneGateway,
-    rules: data.path === undefined && isAlone ? undefined : effectiveRules(configuration, server, sources),
+    rules,
     log: logSettings(configuration),
+    noticesOfNode,
+    reportUnderRules: () => (rules === undefined ? own : reportOf(rules.configuration, isAlone, sources)),
+  };
+}
+
+function reportOf(configuration: Configuration, isAlone: boolean, sources: ServerSources): SettingsReport {
+  const hasZone = configuration.given(SETTINGS['grevy.engine.timeZone']) !== undefined;
+  return {
     compatibility: compatibilityOf(configuration),
     notices: [
-      ...notices,
       ...authenticationNotices(configuration),
       ...signInNotices(configuration),
       ...unknownGroupNotices(configuration),
-      ...exporterNotices(configuration),
-      ...data.notices,
-      ...unknownLeafNotices(configuration),
       ...configuredGlobalListeners(configuration).notices,
       ...jobDurationNotices(configuration),
       ...retentionWarnings(configuration),
       ...(isAlone ? [] : sharedDirectoryNotices(documentOptions(configuration))),
-      ...zoneNotices(sources.environment?.['TZ']),
+      ...(hasZone ? [] : zoneNotices(sources.environment?.['TZ'])),
     ],
     effective: effectiveSettings(configuration),
   };

@@ -25,6 +25,7 @@ export interface FollowedRules {
 }
 
 interface Resolved {
+  readonly configuration: Configuration;
   readonly options: RuledOptions;
   /** The secrets and the stores that the rules name, and that this node lacks. */
   readonly secrets: readonly string[];
@@ -58,12 +59,17 @@ export class EffectiveRules implements ManagedRules {
     private readonly optionsOf: (configuration: Configuration) => RuledOptions,
   ) {
     this.statement = statementOf(own);
-    this.#resolved = { options: ownOptions, secrets: [], stores: [] };
+    this.#resolved = { configuration: own, options: ownOptions, secrets: [], stores: [] };
   }
 
   /** Until the rules are known, these are the options of the node's own settings. */
   get options(): RuledOptions {
     return this.#resolved.options;
+  }
+
+  /** The node's own settings, with the rules laid over them once they are known. */
+  get configuration(): Configuration {
+    return this.#resolved.configuration;
   }
 
   get isKnown(): boolean {
@@ -159,9 +165,8 @@ export class EffectiveRules implements ManagedRules {
     const ruled = ruledConfiguration(this.own, rules);
     const directory = ruled.value(SETTINGS[SECRET_DIRECTORY]);
     const lacksDirectory = directory !== undefined && !isDirectory(directory);
-    const options = this.optionsOf(
-      lacksDirectory ? ruled.withValue(SETTINGS[SECRET_DIRECTORY], undefined) : ruled,
-    );
+    const configuration = lacksDirectory ? ruled.withValue(SETTINGS[SECRET_DIRECTORY], undefined) : ruled;
+    const options = this.optionsOf(configuration);
     // A store creates its directory. That is right only on a node whose own settings name the store.
     const isInherited = ruled
       .givenLeaves(SETTINGS['document.store'])
@@ -172,6 +177,7 @@ export class EffectiveRules implements ManagedRules {
         : [],
     );
     return {
+      configuration,
       options,
       secrets: missingSecrets(ruled, rules),
       stores: [

@@ -1,5 +1,13 @@
 /** Tells operators, in the log and in the list of problems, where a node's settings and the rules differ (ADR 340). */
-import { differingRules, overruled, type Rules, unmentioned } from '@grevy/configuration';
+import {
+  describeRules,
+  differingRules,
+  isLoosened,
+  overruled,
+  overruledOnGateway,
+  type Rules,
+  unmentioned,
+} from '@grevy/configuration';
 import type { Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
 import type { ServerProblem } from '@grevy/rest';
@@ -9,6 +17,7 @@ import { formatBrokers, type Statements } from './stored-rules.js';
 
 export class RuleReports {
   #rules: Rules | undefined;
+  #hasFollowed = false;
   /** The current findings by their subjects, each with the monotonic time from which it counts as a problem. */
   #findings = new Map<string, { readonly message: string; readonly dueMs: number }>();
 
@@ -31,11 +40,26 @@ export class RuleReports {
       }));
   }
 
+  /** Notes the rules from before a broker's start, so that the changes at that start are logged too. */
+  startsFrom(rules: Rules | undefined): void {
+    this.#rules ??= rules;
+  }
+
+  /** Notes the first rules of a single server. Its former settings are unknown, so there is nothing to compare them with. */
+  founded(rules: Rules): void {
+    const stated = Object.keys(rules).map((name) => `${name} is ${formatRule(name, rules)}`);
+    this.logger.info({}, `The installation has stored its first rules: ${stated.join(', ')}.`);
+  }
+
   /** Notes the rules that the node follows, and what the brokers have said about them. */
   followed(rules: Rules, statements: Statements, brokerIds: readonly number[]): void {
     const { statement, lack } = this.effective;
-    this.#logRules(rules);
-    const disagreements = overruled(statement, rules).map((name) => {
+    this.#logChanges(this.#rules ?? rules, rules);
+    if (!this.#hasFollowed) this.#logUnmentioned(rules);
+    this.#rules = rules;
+    this.#hasFollowed = true;
+    const names = (this.nodeId === undefined ? overruledOnGateway : overruled)(statement, rules);
+    const disagreements = names.map((name) => {
       const wanted = JSON.stringify(statement.values[name]);
       const others = brokerIds.filter((id) => JSON.stringify(statements.get(id)?.values[name]) !== wanted);
       const message = `The settings state another value for ${name} than the installation has. ${this.#advice(others)}`;
@@ -57,14 +81,17 @@ export class RuleReports {
       : `It changes when all brokers run with the new value. That is missing on ${formatBrokers(others)}.`;
   }
 
-  #logRules(rules: Rules): void {
-    const before = this.#rules;
-    this.#rules = rules;
-    const names =
-      before === undefined ? unmentioned(this.effective.statement, rules) : differingRules(before, rules);
+  #logChanges(before: Rules, rules: Rules): void {
+    for (const name of differingRules(before, rules)) {
+      const change = `The rule ${name} has changed from ${formatRule(name, before)} to ${formatRule(name, rules)}`;
+      if (isLoosened(name, before, rules)) this.logger.warn({}, `${change}, which is less strict.`);
+      else this.logger.info({}, `${change}.`);
+    }
+  }
+
+  #logUnmentioned(rules: Rules): void {
+    const names = unmentioned(this.effective.statement, rules);
     if (names.length === 0) return;
-    if (before !== undefined)
-      return this.logger.info({}, `The rules of the installation have changed: ${names.join(', ')}`);
     // A gateway is meant to take its rules from the brokers.
     this.logger[this.nodeId === undefined ? 'info' : 'warn'](
       {},
@@ -83,4 +110,12 @@ export class RuleReports {
       });
     }
   }
+}
+
+/** Formats the value of a rule as `grevy config --running` shows it, and so without secrets. */
+function formatRule(name: string, rules: Rules): string {
+  const parts = describeRules(rules)
+    .filter(({ rule }) => rule === name)
+    .map(({ path, value }) => (path === name ? value : `${path.slice(name.length + 1)}=${value}`));
+  return parts.length === 0 ? 'its default' : JSON.stringify(parts.join(', '));
 }

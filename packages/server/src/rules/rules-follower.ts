@@ -144,6 +144,7 @@ export class RulesFollower {
     const { effective, broker } = this.options;
     const stored = await this.#query();
     if (stored === undefined) return this.#isOverdue && this.#followCopies();
+    if (broker !== undefined) this.reports.startsFrom(rulesOf(this.#copy ?? stored));
     await this.#remember(stored);
     // Rules that partition 1 has lost with its log still count.
     const basis = this.#copy ?? stored;
@@ -180,6 +181,7 @@ export class RulesFollower {
     if (decided.failure !== undefined) this.reports.failed(decided.failure);
     if (storing !== undefined) {
       if ((await storing).kind !== 'accepted') return false;
+      if (rules === undefined && cluster === undefined) this.reports.founded(decided.rules);
       await this.#remember(next);
     }
     return isComplete || !this.#wantsChange(decided.rules);

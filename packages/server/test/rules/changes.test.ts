@@ -28,7 +28,9 @@ describe('a change', () => {
     await installation.start(1, { [path]: stated });
     expect(installation.valuesOf(path)).toEqual(all(expected));
     expect(installation.stored.changed).toEqual([path]);
-    expect(installation.nodes.get(0).log).toContain(`The rules of the installation have changed: ${path}`);
+    expect(installation.nodes.get(0).log).toContain(
+      `The rule ${path} has changed from "${before}" to "${expected}".`,
+    );
   });
 
   test.each([
@@ -116,7 +118,11 @@ describe('a single server', () => {
     const installation = await Installation.of(1, before);
     await installation.start(0, after);
     expect(installation.valuesOf(path)).toEqual([expected]);
-    expect(installation.nodes.get(0).log).toEqual([expect.stringMatching(`do not mention them: .*${path}`)]);
+    // Some of these settings also add another rule, whose change is logged.
+    const log = installation.nodes
+      .get(0)
+      .log.filter((line) => line.includes(path) || !line.startsWith('The rule '));
+    expect(log).toEqual([expect.stringMatching(`do not mention them: .*${path}`)]);
   });
 
   test("ends Zeebe's authentication with Zeebe's setting", async () => {
@@ -234,4 +240,40 @@ test('an added broker takes the rules, and has a say in the next change', async 
   await installation.start(1, {});
   await installation.start(0, { [RETENTION]: '7d' });
   expect(installation.valuesOf(RETENTION)).toEqual(all('90d', 2));
+});
+
+describe('the log', () => {
+  test.each([
+    [MASKS, 'iban', 'pin'],
+    [RETENTION, '60d', '7d'],
+    [METHOD, 'basic', 'none'],
+  ])('of a restarted broker warns once that it has loosened %s', async (path, before, after) => {
+    const installation = await Installation.of(1, { [path]: before });
+    await installation.start(0, { [path]: after });
+    await installation.pass(RULES_SYNC.pollMs);
+    expect(installation.nodes.get(0).log).toEqual([
+      `The rule ${path} has changed from "${before}" to "${after}", which is less strict.`,
+    ]);
+  });
+
+  test('does not show a secret', async () => {
+    const installation = await Installation.of(1, BASIC);
+    await installation.start(0, { ...BASIC, [TOKEN]: 'a-token-of-sixteen-characters' });
+    expect(installation.nodes.get(0).log).toEqual([
+      `The rule ${TOKEN} has changed from its default to "set".`,
+    ]);
+  });
+
+  test('of a gateway accepts a further mask, and warns of a value that does not apply', async () => {
+    const installation = await Installation.of(1, { [MASKS]: 'iban' });
+    await installation.start('gateway', { [MASKS]: 'other' });
+    await installation.pass(MAX_RULE_DISAGREEMENT_MS);
+    expect(installation.valuesOf(MASKS)).toEqual(['iban', 'iban, other']);
+    expect([installation.nodes.get('gateway').log, installation.problems()]).toEqual([[], []]);
+
+    await installation.start('gateway', { [DEFAULTS]: MASKS });
+    expect(installation.nodes.get('gateway').log).toEqual([
+      expect.stringContaining('can only add protection'),
+    ]);
+  });
 });

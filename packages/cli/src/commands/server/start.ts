@@ -26,12 +26,8 @@ export async function start(options: StartOptions): Promise<void> {
   const logs = serverLog(configuration.log);
   const log = logs.logger('grevy.server');
   log.info(`Starting Grevy ${GREVY_VERSION}`);
-  for (const notice of configuration.notices) log.warn(notice);
-  const { version, origin } = configuration.compatibility;
-  log.info(`Compatibility: ${version} (${origin}). Clients and exporters see this version of Camunda.`);
-  // In text logs the settings are only logged at debug level, because a hundred of them would hide everything else.
-  const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
-  log[settingsLevel]({ settings: configuration.effective }, 'The effective configuration');
+  for (const notice of configuration.noticesOfNode) log.warn(notice);
+  onceRulesAreKnown(configuration, () => tellSettings(log, configuration));
   const startConnectors =
     options.connectors === true
       ? await (
@@ -85,13 +81,38 @@ export async function start(options: StartOptions): Promise<void> {
   log.info('Stopped');
 }
 
+function onceRulesAreKnown({ rules }: LoadedConfiguration, tell: () => void): void {
+  if (rules === undefined || rules.isKnown) tell();
+  else void rules.untilKnown().then(tell);
+}
+
+function tellSettings(
+  log: ReturnType<ReturnType<typeof serverLog>['logger']>,
+  configuration: LoadedConfiguration,
+): void {
+  const { notices, compatibility, effective } = configuration.reportUnderRules();
+  for (const notice of notices) log.warn(notice);
+  const { version, origin } = compatibility;
+  // Exporters belong to a node, so they follow its own settings.
+  const ofExporters = configuration.compatibility.version;
+  const seen =
+    ofExporters === version || configuration.standaloneGateway !== undefined
+      ? 'Clients and exporters see this version of Camunda.'
+      : `Clients see this version of Camunda. Exporters see ${ofExporters}, because they follow this node's own settings.`;
+  log.info(`Compatibility: ${version} (${origin}). ${seen}`);
+  // In text logs the settings are only logged at debug level, because a hundred of them would hide everything else.
+  const settingsLevel = configuration.log.format === 'text' ? 'debug' : 'info';
+  log[settingsLevel]({ settings: effective }, 'The effective configuration');
+}
+
 function tellReady(
   log: { info(text: string): void; warn(text: string): void },
   server: Pick<Server, 'gatewayAddress' | 'restAddress' | 'managementAddress'> & {
     connected?: Promise<void>;
   },
-  { server: own, standaloneGateway, rules }: LoadedConfiguration,
+  configuration: LoadedConfiguration,
 ): void {
+  const { server: own, standaloneGateway, rules } = configuration;
   const settings = { ...own, ...rules?.options };
   if (standaloneGateway === undefined) log.info(whereDataIs(settings.dataDirectory));
   log.info(`Gateway (gRPC): ${formatEndpoint(server.gatewayAddress)}`);
@@ -112,8 +133,11 @@ function tellReady(
     );
   }
   log.info(`Management (HTTP): ${formatEndpoint(server.managementAddress)}`);
-  const warning = rules?.obstacle ?? openToOthers(settings);
-  if (warning !== undefined) log.warn(warning);
+  if (rules?.obstacle !== undefined) log.warn(rules.obstacle);
+  onceRulesAreKnown(configuration, () => {
+    const warning = openToOthers({ ...own, ...rules?.options });
+    if (warning !== undefined) log.warn(warning);
+  });
   log.info(standaloneGateway === undefined ? 'Broker is ready!' : 'The gateway is waiting for the brokers');
   void server.connected?.then(() => log.info('Gateway is ready!'));
 }
