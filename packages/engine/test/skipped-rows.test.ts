@@ -83,6 +83,30 @@ it('skips rows of a suspended instance', () => {
   expect(scene.pay()).toBe('C');
 });
 
+it.each([
+  ['a task', `${task(SEQUENTIAL)}${LAST}\n i: pay -> last`],
+  ['a sub-process', subProcess(SEQUENTIAL)],
+  [
+    'a called process',
+    `start: startEvent\n call: callActivity calls=c ${SEQUENTIAL}${LAST}\n g: start -> call\n i: call -> last
+      process c\n begin: startEvent\n pay: serviceTask type=pay\n f: begin -> pay`,
+  ],
+])('does not discard the kept completion of a row that is %s', (_, model) => {
+  const scene = new Loop(model);
+  if (scene.rows('jobs')[0].type === 'check') scene.finish();
+  scene.send('JOB_BATCH', 'ACTIVATE', NO_KEY, { type: 'pay', timeout: 1000, maxJobsToActivate: 1 });
+  scene.send('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', scene.key, { includesCalledInstances: true });
+  scene.finish();
+
+  expect(scene.skip(scene.key, { loopCounter: 1 })).toMatch(/finished its step 'pay'.* Resume the instance/);
+  expect(scene.edit({ 'items[1]': 'X' }, { refreshesCopies: true }).kept).toContainEqual(
+    expect.objectContaining({ kind: 'JOB', isFinished: true }),
+  );
+  scene.send('PROCESS_INSTANCE_SUSPENSION', 'RESUME', scene.key, { includesCalledInstances: true });
+  expect(scene.pay()).toBe('B C');
+  expect(scene.case.results).not.toContain(null);
+});
+
 it('goes on with a parallel loop whose first row is skipped before any row has started', () => {
   const wait = 'start: startEvent\n wait: serviceTask type=wait\n f: start -> wait';
   const scene = new Loop(

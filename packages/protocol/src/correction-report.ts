@@ -37,6 +37,7 @@ export interface ReportedKeptValue extends Reach {
   readonly rows?: NamedRows | undefined;
   readonly isUncertain?: boolean | undefined;
   readonly isReturned?: boolean | undefined;
+  readonly isFinished?: boolean | undefined;
 }
 
 export interface ReportedVariable {

@@ -237,6 +237,7 @@ interface KeptValue {
   readonly rows?: NamedRows | undefined;
   readonly isUncertain?: boolean | undefined;
   readonly isReturned?: boolean | undefined;
+  readonly isFinished?: boolean | undefined;
 }
 
 /**
@@ -264,7 +265,7 @@ export function formatKeptValues(values: readonly KeptValue[], mayModify = true)
  * refreshes the value, it appends that option's name itself.
  */
 export function formatKeptValue(
-  { kind, name, elementId, count, rows, isUncertain, isReturned }: KeptValue,
+  { kind, name, elementId, count, rows, isUncertain, isReturned, isFinished }: KeptValue,
   mayModify = true,
 ): string {
   const renewal = (step: string) =>
@@ -288,6 +289,8 @@ export function formatKeptValue(
     case 'CALLER':
       return `The process that has called ${element} keeps the old value of '${name}', because you may not update it`;
     case 'JOB':
+      if (isFinished === true)
+        return `A worker has already finished the job of ${element} with the old value of '${name}'. Its result takes effect at the resumption`;
       return `A worker has already activated the job of ${element}, with the old value of '${name}'`;
     case 'SUBSCRIPTION':
       return `${element} still waits with the old ${name}. ${renewal('its step')}`;

@@ -76,3 +76,9 @@ it('does not call the value by which a loop selects its rows a list', () => {
     "its list must keep its length and its order, but the change of 'skipped' might give it other rows",
   );
 });
+
+it('says that a job with a kept result is finished', () => {
+  expect(formatKeptValue({ kind: 'JOB', name: 'v', elementId: 'e', count: 1, isFinished: true })).toBe(
+    "A worker has already finished the job of 'e' with the old value of 'v'. Its result takes effect at the resumption",
+  );
+});

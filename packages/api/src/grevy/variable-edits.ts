@@ -153,6 +153,8 @@ export const keptValue = object({
   isUncertain: optional(flag),
   /** For CALLED_PROCESS, whether the call activity takes the old value back when the process ends. */
   isReturned: optional(flag),
+  /** For JOB, whether the worker has finished the job during a suspension, so that its result waits for the resumption. */
+  isFinished: optional(flag),
 });
 
 export type KeptValue = Result<typeof keptValue>;

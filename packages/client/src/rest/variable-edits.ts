@@ -80,6 +80,8 @@ export interface KeptValue {
   readonly isUncertain?: boolean;
   /** True if a called process gives the old value back to its caller when it ends. */
   readonly isReturned?: boolean;
+  /** For `JOB`, whether the worker has finished the job, and its result waits for the resumption. */
+  readonly isFinished?: boolean;
 }
 
 interface EditReport {

@@ -42,6 +42,7 @@ export async function shownReport(
             ...value,
             rows: hidesEquality && value.kind === 'RESULT' ? undefined : value.rows,
             isReturned: value.isReturned,
+            isFinished: value.isFinished,
             isUncertain: hidesEquality && value.kind === 'RESULT' ? true : value.isUncertain,
             scopeKey: keyToText(hidesEquality ? scopeKey : changedScopeKey),
             count: hidesEquality ? count : changedCount,

@@ -7,7 +7,9 @@ import { contextOfInstance } from '../../elements/transitions.js';
 import { notFound, Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { type ElementInstance, isActive, isTerminating } from '../../state/element-instance.js';
+import type { EngineState } from '../../state/engine-state.js';
 import { isFinished } from '../../state/job.js';
+import { elementsWithin } from '../../state/suspended-elements.js';
 import { loopsMeantBy, type MeantLoop, onlyLoopAmong } from './meant-loop.js';
 import { numberOfMeantRow } from './meant-row.js';
 
@@ -65,10 +67,23 @@ function obstacleOfRow(
   if (skippedItems.includes(number)) return 'it has already been skipped';
   if (inner === undefined) return number <= loopCounter ? 'it has already ended' : undefined;
   if (isTerminating(inner)) return 'it is already being terminated';
-  const job = state.jobs.get(inner.jobKey);
-  return job?.value.jobKind === 'BPMN_ELEMENT' && isFinished(job)
-    ? 'its worker has finished it, and the result waits for the resumption'
-    : undefined;
+  const finished = finishedStepIn(state, inner);
+  return finished === undefined
+    ? undefined
+    : `a worker has finished its step '${finished.value.elementId}', and a skip would discard the result. Resume the instance first, so that the result takes effect`;
+}
+
+/** Finds a step whose job has a kept completion or error, in a row or in the processes that it has called. */
+function finishedStepIn(state: EngineState, inner: ElementInstance): ElementInstance | undefined {
+  const scopes = [inner];
+  for (const scope of scopes)
+    for (const element of elementsWithin(state, scope.key)) {
+      const job = state.jobs.get(element.jobKey);
+      if (job?.value.jobKind === 'BPMN_ELEMENT' && isFinished(job)) return element;
+      const called = state.elementInstances.get(element.calledChildInstanceKey);
+      if (called !== undefined) scopes.push(called);
+    }
+  return undefined;
 }
 
 /** @param inner the row's inner instance, or undefined if the row has not started */

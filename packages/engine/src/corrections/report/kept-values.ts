@@ -29,7 +29,7 @@ import { propertiesOf, subscriptionOf } from './evaluated-expressions.js';
 
 interface KeptValue extends Pick<
   ReportedKeptValue,
-  'name' | 'elementId' | 'scopeKey' | 'isUncertain' | 'isReturned'
+  'name' | 'elementId' | 'scopeKey' | 'isUncertain' | 'isReturned' | 'isFinished'
 > {
   readonly kind: KeptValueKind;
   /**
@@ -175,8 +175,8 @@ export class KeptValues {
   report(): { readonly kept: readonly ReportedKeptValue[]; readonly hasMoreKept: boolean } {
     const groups = Map.groupBy(
       this.#values.values(),
-      ({ kind, name, elementId, isRefreshable = false, isReturned, rows }) =>
-        JSON.stringify([kind, name, elementId, isRefreshable, isReturned, rows]),
+      ({ kind, name, elementId, isRefreshable = false, isReturned, isFinished, rows }) =>
+        JSON.stringify([kind, name, elementId, isRefreshable, isReturned, isFinished, rows]),
     );
     const kept = [...groups.values()].slice(0, MAX_REPORTED_CHANGES).flatMap((group) => {
       const changed = group.filter((each) => each.isChanged);
@@ -264,7 +264,13 @@ function activatedJob({ scope, own, reached }: ChangedScope, isRefreshed: boolea
   const hasInputs = isFlowNode(scope) && scope.element.inputMappings !== undefined;
   return [...(hasInputs ? own : reached.values())]
     .filter(({ edits }) => isRefreshed || edits !== undefined)
-    .map((each) => ({ ...placeOf(scope), kind: 'JOB', name: each.name, isChanged: isChanged(each) }));
+    .map((each) => ({
+      ...placeOf(scope),
+      kind: 'JOB',
+      name: each.name,
+      isChanged: isChanged(each),
+      ...(isFinished(job) && { isFinished: true }),
+    }));
 }
 
 /** Lists the edited rows that a loop has finished, and its stored items if those are not refreshed. */

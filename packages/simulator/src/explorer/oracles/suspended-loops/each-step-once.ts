@@ -50,6 +50,8 @@ class SuspendedLoop {
   /** The work that has been done, as `<row> <step>`. */
   readonly #finished = new Set<string>();
   readonly #skipped = new Set<string>();
+  /** The rows with a task that its worker has finished during the present suspension. */
+  readonly #kept = new Set<string>();
   readonly #trace: string[] = [];
   #caseKey = '';
   #version = 1;
@@ -139,6 +141,7 @@ class SuspendedLoop {
     }[outcome];
     this.#taken.delete(job);
     if (ending !== 'failure') this.#finished.add(`${row} ${step}`);
+    if (ending !== 'failure' && this.#isSuspended && ['check', 'pay'].includes(step)) this.#kept.add(row);
     // A client repeats a report whose response it has lost.
     for (let left = this.dice.integer(1, 2); left > 0; left--)
       await this.#call(`POST /jobs/{jobKey}/${ending}`, { jobKey }, body);
@@ -160,6 +163,7 @@ class SuspendedLoop {
       includeCalledInstances: true,
     });
     this.#isSuspended = !this.#isSuspended;
+    this.#kept.clear();
   }
 
   /** Migrates to a version with other headers, and asks for new jobs unless a worker still has one. */
@@ -192,7 +196,9 @@ class SuspendedLoop {
     const isOpen =
       items.some((row) => row.name === name) &&
       !this.#skipped.has(name) &&
+      !this.#kept.has(name) &&
       steps.every((step) => !this.#finished.has(`${name} ${step}`) || step === 'check');
+    if (isSuccess && this.#kept.has(name)) this.#fail('a skip discards no kept result', name);
     if (isSuccess) this.#skipped.add(name);
     else if (isOpen && (job !== undefined || 'path' in byList))
       this.#fail('a row that has not been paid can be skipped', body);
