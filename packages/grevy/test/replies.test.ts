@@ -166,7 +166,7 @@ function describeReplies(name) {
     expect(await audits()).toBe(1);
     expect(await send('claim')).toMatchObject({
       status: 'NOT_CORRELATED',
-      reason: expect.stringContaining("'claim'"),
+      reason: expect.stringMatching(/'claim'.* may be suspended/),
     });
     expect(await audits()).toBe(1);
     const { processInstanceKey } = await send('audit');

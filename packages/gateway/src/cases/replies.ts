@@ -64,7 +64,8 @@ export async function requestReply(
     if (!(error instanceof GrpcError)) throw error;
     if (received.messageKey !== null) return jsonOf(received, { ...NO_REPLY_YET, reason: error.message });
     if (error.code !== StatusCode.NOT_FOUND) throw error;
-    return jsonOf(received, { ...NO_REPLY_YET, status: 'NOT_CORRELATED', reason: error.message });
+    const reason = `${error.message.replace(/\.$/, '')}. The instance may be suspended, or may not wait for this message at present.`;
+    return jsonOf(received, { ...NO_REPLY_YET, status: 'NOT_CORRELATED', reason });
   }
 }
 
