@@ -9,9 +9,11 @@ import {
   perResource,
   VALUE_TYPES,
 } from '@grevy/protocol';
+import { mayHaveHiddenPart } from '@grevy/protocol/masked-placeholder';
 import { type Caller, withAccess } from '../caller.js';
 import type { CommandServices, UnaryCommand } from '../command.js';
 import { invalidArgument } from '../errors.js';
+import { keptInPlace } from './kept-in-place.js';
 import type { GivenKey } from '../given-key.js';
 import { areUsersStored } from '../identity/management-rules.js';
 import type { GatewaySettings } from '../settings.js';
@@ -130,8 +132,14 @@ export const assignUserTaskToGroup = userTaskCommand(({ groupId }: AssignUserTas
 });
 
 export const completeUserTask = userTaskCommand((request: CompleteUserTask, { access }, settings) => {
-  const keptValues = parseVariables(request.keptValues ?? '');
   const checksForm = request.checkForm ?? false;
+  const given = parseVariables(request.keptValues ?? '');
+  const keepsInPlace =
+    checksForm &&
+    given === EMPTY_DOCUMENT &&
+    access.maskedVariables.length > 0 &&
+    mayHaveHiddenPart(request.variables);
+  const keptValues = keepsInPlace ? parseVariables(keptInPlace(parseVariables(request.variables))) : given;
   const variables =
     keptValues === EMPTY_DOCUMENT
       ? parseNewVariables(request.variables, access, settings)

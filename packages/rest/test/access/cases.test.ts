@@ -126,3 +126,41 @@ it('sends no message during an upgrade, and names a sent one even if its reply c
   expect((await ask('c')).body).toMatchObject({ status: 'TIMEOUT', ...key, reason: expect.any(String) });
   expect((await lookUp(key)).body.variables.count).toBe(1);
 });
+
+it('keeps the masked values that a backend sends back with checkForm, unless their place is uncertain', async () => {
+  const text = (key) => ({ type: 'textfield', id: key, key });
+  const rows = { type: 'dynamiclist', id: 'rows', path: 'rows', components: [{ ...text('iban'), id: 'of' }] };
+  const components = [text('iban'), text('payee.iban'), text('payee.name'), text('note'), rows];
+  const body = upload(
+    {
+      'pay.form': JSON.stringify({ id: 'pay', type: 'default', components }),
+      'pay.bpmn': modelToXml(`process pay\n start: startEvent\n edit: userTask native=true formId=pay
+        same: scriptTask script='=[iban, payee.iban] = ["DE0212", "DE0345"]' result=isSame\n f: start -> edit\n g: edit -> same`),
+    },
+    'red',
+  );
+  await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', headers: ADMIN, body });
+  const backend = withRole('backend', 'pay');
+  const variables = { iban: 'DE0212', payee: { iban: 'DE0345', name: 'Ann' }, rows: [{ iban: 'DE0678' }] };
+  const started = await post(
+    '/process-instances',
+    { processDefinitionId: 'pay', tenantId: 'red', variables },
+    backend,
+  );
+  const read = async () =>
+    (await lookUp({ processInstanceKey: started.body.processInstanceKey }, backend)).body;
+  const { userTasks, variables: shown } = await read();
+  const complete = async (sent) =>
+    (
+      await post(
+        `/user-tasks/${userTasks[0].userTaskKey}/completion`,
+        { variables: sent, checkForm: true },
+        backend,
+      )
+    ).status;
+
+  for (const sent of [{ rows: shown.rows }, { note: 'to (hidden)' }, { note: '(hidden)' }])
+    expect(await complete({ iban: shown.iban, ...sent })).toBe(400);
+  expect(await complete({ iban: shown.iban, payee: { ...shown.payee, name: 'Bo' } })).toBe(204);
+  expect((await read()).variables).toMatchObject({ isSame: true, payee: { name: 'Bo' } });
+});
