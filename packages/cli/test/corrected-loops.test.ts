@@ -184,7 +184,20 @@ describe('grevy skip', () => {
     expect(stderr).toContain('"grevy skip KEY ROW --loop pay"');
     expect(stderr).not.toContain('force');
     expect((await grevy('skip', key, 'items[3]', '--loop', 'pay')).stdout).toMatch(/It will not start/);
+    await expect.poll(async () => (await grevy('instance', key)).stdout).toContain('1 of 3 done, 1 skipped');
     expect(await retryAndFinish()).toBe('A B');
+  });
+
+  it('tells open pages of a future row', async () => {
+    const { key } = await failedAtB('8.9.0');
+    const changed: string[] = [];
+    onTestFinished(server.readModel.onChange((change) => changed.push(...change.processInstanceKeys)));
+    await grevy('instance', key);
+    changed.length = 0;
+
+    await grevy('skip', key, 'items[3]');
+
+    await expect.poll(() => changed).toContain(key);
   });
 
   it('has a method of the client', async () => {

@@ -97,6 +97,10 @@ it.each([
   ],
   [{ kind: 'MULTI_INSTANCE', done: 2, active: 1, total: 9, withIncident: 0 }, 'its instances: 2 of 9 done'],
   [
+    { kind: 'MULTI_INSTANCE', done: 0, skipped: 1, active: 1, total: 4, withIncident: 0 },
+    'its instances: 0 of 4 done, 1 skipped',
+  ],
+  [
     { kind: 'MULTI_INSTANCE', done: 2, active: 1, total: 0, withIncident: 1 },
     'its instances: 2 of 3 done, 1 with an incident',
   ],

@@ -171,6 +171,8 @@ export type WaitingReason =
   | {
       readonly kind: 'MULTI_INSTANCE';
       readonly done: number;
+      /** How many rows an operator has skipped, including future ones. It is absent if none. They do not count as `done`. */
+      readonly skipped?: number;
       readonly active: number;
       readonly withIncident: number;
       /** The total number of items, or 0 if it is unknown. */

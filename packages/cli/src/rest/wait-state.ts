@@ -99,9 +99,10 @@ export function formatReason(
       return `other branches: ${arrived.length} of ${arrived.length + missing.length} have arrived, not ${missing.join(', ')}`;
     }
     case 'MULTI_INSTANCE': {
-      const { done, active, total, withIncident } = reason;
+      const { done, active, total, withIncident, skipped } = reason;
+      const left = skipped === undefined ? '' : `, ${skipped} skipped`;
       const failed = withIncident === 0 ? '' : `, ${withIncident} with an incident`;
-      return `its instances: ${done} of ${total === 0 ? done + active : total} done${failed}`;
+      return `its instances: ${done} of ${total === 0 ? done + active : total} done${left}${failed}`;
     }
     default:
       return formatUnknownKind(reason);

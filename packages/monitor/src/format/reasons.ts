@@ -223,7 +223,8 @@ export function messageOf(place: WaitState, around: MonitorContext): ReasonMessa
       };
     case 'MULTI_INSTANCE': {
       const total = Math.max(reason.total, reason.done + reason.active);
-      const done = `${numberText(reason.done)} of ${numberText(total)} completed`;
+      const skipped = reason.skipped === undefined ? '' : `, ${numberText(reason.skipped)} skipped`;
+      const done = `${numberText(reason.done)} of ${numberText(total)} completed${skipped}`;
       return {
         state: 'active',
         title: `${elementName}: ${done}`,

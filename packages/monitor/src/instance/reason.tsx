@@ -48,6 +48,8 @@ interface ReasonProps {
   readonly instanceKey: string | undefined;
   readonly processId: string | undefined;
   readonly place: WaitState;
+  /** Returns the name of the loop's row in which the element runs, if it is known. */
+  readonly rowName: () => string | undefined;
   readonly words: ReasonMessages;
   readonly model: Model | undefined;
   /** The incidents of this process version, grouped by cause. */
@@ -63,6 +65,7 @@ export function Reason({
   instanceKey,
   processId,
   place,
+  rowName,
   words,
   model,
   groups,
@@ -130,7 +133,7 @@ export function Reason({
             </WriteButton>
           ))}
           {offersSkip(place, model) && (
-            <WriteButton needs={NEEDS.moveTokens(processId)} onClick={() => openSkip(place)}>
+            <WriteButton needs={NEEDS.moveTokens(processId)} onClick={() => openSkip(place, rowName())}>
               {reason.kind === 'MULTI_INSTANCE' ? 'Skip a row…' : 'Skip this row…'}
             </WriteButton>
           )}
@@ -202,12 +205,13 @@ function offersSkip({ elementId, elementType, reason }: WaitState, model: Model 
   return reason.kind === 'INCIDENT' && model?.elements.get(elementId)?.isInLoop === true;
 }
 
-function openSkip({ elementInstanceKey, elementName, reason }: WaitState): void {
+function openSkip({ elementInstanceKey, elementName, reason }: WaitState, rowName: string | undefined): void {
+  const isLoop = reason.kind === 'MULTI_INSTANCE';
   openDialog(
     <SkipRow
       elementInstanceKey={elementInstanceKey ?? ''}
-      elementName={elementName}
-      isLoop={reason.kind === 'MULTI_INSTANCE'}
+      subject={isLoop ? elementName : (rowName ?? elementName)}
+      isLoop={isLoop}
     />,
   );
 }

@@ -24,6 +24,7 @@ import type { InstanceFacts } from './instance-facts.js';
 import { DecisionLink } from './decision-link.js';
 import { isOptional } from './optional-events.js';
 import { Reason } from './reason.js';
+import { rowNameOf } from './row-name.js';
 
 interface WhyProps {
   readonly facts: InstanceFacts | undefined;
@@ -122,6 +123,7 @@ export function Why({
       instanceKey={facts?.instance.processInstanceKey}
       processId={facts?.instance.processDefinitionId}
       place={place}
+      rowName={() => facts && rowNameOf(place.elementInstanceKey, facts)}
       words={words}
       model={model}
       groups={groups?.items ?? []}

@@ -113,6 +113,8 @@ describe.skipIf(CHROMIUM === undefined)('what people do to an instance', () => {
           expect(await dialog.getByRole('button', { name: 'Move 1 token' }).isDisabled()).toBe(true);
           await dialog.getByLabel(`Move in spite of stuck-join:join:${branch}`).check();
         }
+        const conflicts = dialog.getByRole('group', { name: 'Conflicts' });
+        expect(await conflicts.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
       };
       await acceptConflicts();
       await dialog.getByRole('button', { name: 'Move 1 token' }).click();

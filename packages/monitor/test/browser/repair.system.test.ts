@@ -110,9 +110,11 @@ describe.skipIf(CHROMIUM === undefined)('a broken order is repaired with the mou
     await dialog.getByLabel(/Row number or path/).fill('items[2]');
     await dialog.getByRole('button', { name: 'Skip row' }).click();
     await page.getByText('Row skipped.').waitFor();
+    await page.getByText('pay: 0 of 3 completed, 1 skipped').waitFor();
     await page.getByRole('button', { name: 'Skip this row…' }).click();
+    await dialog.getByText('Row 1 of pay').waitFor();
     await dialog.getByRole('button', { name: 'Skip row' }).click();
-    await page.getByText('pay: 2 of 3 completed').waitFor();
+    await page.getByText('pay: 0 of 3 completed, 2 skipped').waitFor();
     expect(await shop.activate('skipped', 1)).toMatchObject([{ variables: { item: 'C' } }]);
     await page.close();
   });

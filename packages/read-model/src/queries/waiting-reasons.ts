@@ -9,6 +9,7 @@ import {
   JOB_LISTENER_EVENT_TYPES,
   KEPT_JOB_RESULTS,
 } from '@grevy/protocol';
+import { SKIPPED_ROW_LABEL } from '@grevy/protocol/audited-kinds';
 import { CERTAIN_DEADLOCKS } from '../entities/deadlocks/certain-deadlocks.js';
 import type { DeadlockRow } from '../entities/deadlocks/row.js';
 import type {
@@ -25,8 +26,10 @@ import { USER_TASK_STATES } from '../entities/user-tasks/row.js';
 import { EVERY_ROW } from '../merging/combined-rows.js';
 import { READ_INSTANCES } from '../search/permissions.js';
 import type { Database } from '../storage/sqlite.js';
+import { TERMINATED } from '../storage/states.js';
 import { calledIncident } from './called-incident.js';
 import { shownInstanceOf, withCalledWaits } from './called-wait-states.js';
+import { isOperation, SUCCEEDED } from './instance-events/event-rows.js';
 import { policiesOfJob } from './job-policies.js';
 import { INCIDENT_CAUSES } from './problems/incident-causes.js';
 import type { AboutInstance, QueryDefinition, QueryShards } from './query-definition.js';
@@ -124,7 +127,7 @@ function waitStateOf(row: PlaceColumns, reason: WaitingReason): WaitState {
 
 /** Selects the `PlaceColumns` of the element instance `i`. */
 const PLACE = 'i.key AS elementInstance, e.elementId, e.name, i.type, i.startedMs';
-const WAITING = 'JOIN elements e ON e.id = i.element WHERE i.state = 0 AND i.instance = ?';
+const WAITING = 'JOIN elements e ON e.id = i.element WHERE i.state = 0 AND i.instance = ?1';
 const PARALLEL_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('PARALLEL_GATEWAY');
 const INCLUSIVE_GATEWAY = BPMN_ELEMENT_TYPES.indexOf('INCLUSIVE_GATEWAY');
 const BODY = BPMN_ELEMENT_TYPES.indexOf('MULTI_INSTANCE_BODY');
@@ -324,17 +327,26 @@ const CALLED_PROCESS = finder<{ called: number; incidents: number }>({
   }),
 });
 
+/** Only the audit log knows a skipped row that has not started. */
+const SKIPS = `SELECT elementInstance AS body, count(*) AS skipped FROM auditLog
+  WHERE instance = ?1 AND ${SUCCEEDED} AND description GLOB '${SKIPPED_ROW_LABEL} *' AND ${isOperation('MODIFY')} GROUP BY 1`;
+
 const MULTI_INSTANCE = finder<
-  { cardinality: number } & Record<'done' | 'active' | 'withIncident', number | null>
+  { cardinality: number } & Record<
+    'ended' | 'terminated' | 'skipped' | 'active' | 'withIncident',
+    number | null
+  >
 >({
   query: `
-    SELECT ${PLACE}, i.cardinality, sum(part.state <> 0) AS done, sum(part.state = 0) AS active,
-      sum(part.state = 0 AND part.incidents > 0) AS withIncident
+    SELECT ${PLACE}, i.cardinality, skipped, sum(part.state <> 0) AS ended, sum(part.state = 0) AS active,
+      sum(part.state = ${TERMINATED}) AS terminated, sum(part.state = 0 AND part.incidents > 0) AS withIncident
     FROM elementInstances i LEFT JOIN elementInstances part ON part.instance = i.instance AND part.scope = i.key
+    LEFT JOIN (${SKIPS}) ON body = i.key
     ${WAITING} AND i.type = ${BODY} GROUP BY i.key`,
   reasonOf: (row) => ({
     kind: 'MULTI_INSTANCE',
-    done: row.done ?? 0,
+    done: (row.ended ?? 0) - Math.min(row.terminated ?? 0, row.skipped ?? 0),
+    ...(row.skipped !== null && { skipped: row.skipped }),
     active: row.active ?? 0,
     withIncident: row.withIncident ?? 0,
     total: row.cardinality,

@@ -10,7 +10,14 @@ import { countElement, endElement } from './counters.js';
 import type { ElementInstanceRow } from './row.js';
 
 export function projectElementInstances(tables: Tables): Projector<'PROCESS_INSTANCE'> {
-  return { PROCESS_INSTANCE: (event) => applyElementInstance(tables, event) };
+  return {
+    PROCESS_INSTANCE: (event) => applyElementInstance(tables, event),
+    // The skip of a future row changes no element instance, but open pages must show it in the loop's wait state.
+    everyRecord: (record) => {
+      if (record.valueType === 'MULTI_INSTANCE' && record.intent === 'ROW_SKIPPED')
+        tables.changes.touch(record.value.processInstanceKey, record.value.processDefinitionKey);
+    },
+  };
 }
 
 type Event = ProjectedEvent<'PROCESS_INSTANCE'>;
