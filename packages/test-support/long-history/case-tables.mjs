@@ -13,6 +13,7 @@ export const INSTANCE_OF = {
   terminatingElements: OWN,
   takenFlows: OWN,
   variables: OWN,
+  variableDocuments: OWN,
   largeValues: ofRow('variables', 'key'),
   formerValues: ofRow('variables', 'variable'),
   largeFormerValues: ofRow('variables', 'variable'),
@@ -42,7 +43,7 @@ export const COUNTED_COLUMNS = new Set(
 
 /** The columns that hold users' values. */
 export const VALUE_COLUMNS = new Set(
-  'value item correlationKey messageId businessId inputs document'.split(' '),
+  'value texts item correlationKey messageId businessId inputs document'.split(' '),
 );
 
 /** The counters to which every copy of a case adds the same numbers, with the tables that they count. */

@@ -6,9 +6,10 @@
 import { rmSync, statSync } from 'node:fs';
 import { MERGE_RULES } from '../../read-model/dist/entities/table-rules.js';
 import { Usage } from '../../read-model/dist/entities/usage/row.js';
-import { FINISHED_HOURS } from '../../read-model/dist/limits.js';
+import { FINISHED_HOURS, MAX_VALUE_PAGE_LENGTH, MEMBERS_PER_BLOCK } from '../../read-model/dist/limits.js';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../../read-model/dist/storage/column-values.js';
 import { withDatabase } from '../../read-model/dist/storage/open-database.js';
+import { writeBlock } from '../../read-model/dist/storage/variables/value-pages.js';
 import { COUNTED_COLUMNS, INSTANCE_OF, REPEATED_COUNTERS, VALUE_COLUMNS } from './case-tables.mjs';
 import { markerOf, randomSalts, withSalt } from './random-words.mjs';
 
@@ -36,6 +37,7 @@ export function multiplyHistory(file, { bytes, cases, days, variablesPerBlock })
     for (const { name } of indexes) database.exec(`DROP INDEX ${name}`);
     insertRounds(database, tables, plan, variablesPerBlock);
     for (const { sql } of indexes) database.exec(sql);
+    indexDocuments(database);
     addToCounters(database, plan);
     database.exec('COMMIT; PRAGMA main.wal_checkpoint(TRUNCATE); PRAGMA main.journal_mode = WAL');
     return { cases: plan.rounds * plan.cases, fromMs: plan.fromMs, untilMs: plan.untilMs };
@@ -164,6 +166,24 @@ function copyOf({ name, counted, times, values }, column, { lowest }, decisions)
     return `iif(${column} % ${KEYS_PER_PARTITION} >= ${lowest}, ${column} + keyOffset, ${column})`;
   if (times.includes(column)) return `${column} + roundStart`;
   return values.includes(column) ? withSalt(column, 'salts') : column;
+}
+
+/** Writes all blocks anew, because copies may precede the real documents. No document stays unindexed, so lengths are comparable. */
+function indexDocuments(database) {
+  database.exec('DELETE FROM valuePages; DELETE FROM valueBlocks');
+  const partitionOf = (key) => Math.floor(key / KEYS_PER_PARTITION);
+  let [documents, members] = [[], 0];
+  for (const { key, names, texts } of database
+    .prepare('SELECT * FROM variableDocuments ORDER BY key')
+    .iterate()) {
+    if (members >= MEMBERS_PER_BLOCK || partitionOf(key) !== partitionOf(documents[0]?.key ?? key)) {
+      writeBlock(database, documents, MAX_VALUE_PAGE_LENGTH);
+      [documents, members] = [[], 0];
+    }
+    documents.push({ key, names: JSON.parse(names), texts: JSON.parse(texts) });
+    members += documents.at(-1).names.length;
+  }
+  writeBlock(database, documents, MAX_VALUE_PAGE_LENGTH);
 }
 
 function addToCounters(database, { rounds, fromMs, untilMs }) {
