@@ -173,7 +173,9 @@ it('reads each entry once, whatever values a table has', { tags: 'long' }, () =>
           : !notnull && oneOf([true, false])
             ? null
             : oneOf(type === 'INTEGER' ? numbers : texts);
-      insert.run(...columns.map(valueOf));
+      // The lists of a document are the only texts that the scrub parses.
+      const isList = ({ type }) => table === 'variableDocuments' && type === 'TEXT';
+      insert.run(...columns.map((column) => (isList(column) ? '[]' : valueOf(column))));
     }
     const { n } = database.prepare(`SELECT count(*) AS n FROM ${table}`).get();
     if (!hasBuckets && indexes.length > 0) lookedUpRows += n;

@@ -20,6 +20,7 @@ import { removeUnusedRows } from '../src/retention/unused-rows.js';
 import { ScrubPass } from '../src/scrub/scrub-pass.js';
 import { countAll } from '../src/search/total.js';
 import { copyInto } from '../src/storage/copy.js';
+import { checkIntegrity } from '../src/storage/integrity.js';
 import { openDatabase, withDatabase } from '../src/storage/open-database.js';
 import type { Database } from '../src/storage/sqlite.js';
 import { MEMBERS, UNINDEXED_DOCUMENTS } from '../src/storage/variables/relations.js';
@@ -261,6 +262,28 @@ it.for(SEEDS)('finds and exports the same variables as a history of rows, with t
     expect(sizeOf(database, table)).toBe(0);
 });
 
+it.for(SEEDS)('passes a scrub between whose steps it changes, with the seed %i', { tags: 'long' }, (seed) => {
+  const twins = new Twins(seed);
+  const { database } = twins.scenario;
+  let blockSteps = 0;
+  const work = () => {
+    for (let step = 0; step < 3; step += 1) twins.step();
+    twins.catchUp();
+    twins.remove(twins.choose.some(twins.instances, 3));
+  };
+  for (let round = 0; round < 10; round += 1) work();
+  while (blockSteps < 25) {
+    for (let pass = new ScrubPass(database); pass.step(); pass = new ScrubPass(database, pass.position)) {
+      const { table, phase } = JSON.parse(pass.position);
+      if (table !== 'valueBlocks' || phase !== 'lookups') continue;
+      blockSteps += 1;
+      work();
+    }
+    checkIntegrity(database);
+  }
+  expect(sizeOf(database, 'valueBlocks')).toBeGreaterThan(2);
+});
+
 it('continues in the middle of a document whose first members came one by one', () => {
   const scenario = new Scenario();
   scenario.deploy(MODEL);
@@ -298,6 +321,34 @@ it('salvages documents, and merges them into a history that has missed their lat
       pageOf(twins.rows.tables.database, 'variables', EVERYTHING),
     );
   });
+});
+
+it('salvages the other documents if one cannot be parsed', async () => {
+  const scenario = new Scenario();
+  const [file, damaged, salvaged] = ['new', 'unparsed', 'parsed'].map((name) =>
+    join(directory, `${name}.db`),
+  );
+  scenario.deploy(MODEL);
+  for (const value of ['lost', 'kept']) scenario.create('p', JSON.stringify({ b: value, c: 1 }));
+  for (const record of scenario.engine.storedRecords) scenario.projection.apply(record);
+  scenario.projection.write();
+  copyInto(scenario.database, damaged);
+  withDatabase(damaged, (database) =>
+    database.exec("UPDATE variableDocuments SET texts = substr(texts, 2) WHERE texts LIKE '%lost%'"),
+  );
+  withDatabase(file, (database) => {
+    const projection = new Projection(database, 1);
+    projection.beginRestoring({ position: scenario.projection.position + 2, timestamp: 1 });
+    projection.endRestoring(scenario.projection.position + 2);
+    projection.write();
+  });
+
+  const { damagedTables } = await salvage(damaged, salvaged, 0);
+  mergeOlderFile(file, salvaged, { partitionIds: [1], deletions: [], nowMs: 1 });
+
+  expect(damagedTables).toEqual(['variableDocuments']);
+  const { items } = withDatabase(file, (database) => pageOf(database, 'variables', field('name', 'b')));
+  expect(items.map(({ value }) => value)).toEqual(['"kept"']);
 });
 
 it('keeps the blocks of partitions apart in a file that they share, and passes the scrub', () => {

@@ -3,7 +3,7 @@
  */
 import { messageOf } from '@grevy/protocol/message-of';
 import { FilePages } from '../storage/file-pages.js';
-import { damage } from '../storage/integrity.js';
+import { damage } from '../storage/damage.js';
 import type { ImagePages } from './image-pages.js';
 
 /** Offsets in the header of a database (https://www.sqlite.org/fileformat.html#the_database_header). */

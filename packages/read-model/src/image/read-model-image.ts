@@ -2,9 +2,8 @@
 import type { Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
 import { IMAGE_CHECK_PERIOD_MS } from '../limits.js';
-import { isMarkedDamaged } from '../storage/damage.js';
+import { damage, isMarkedDamaged } from '../storage/damage.js';
 import type { RequireSpace } from '../storage/free-space.js';
-import { damage } from '../storage/integrity.js';
 import { ReadModelUnavailableError } from '../storage/open-database.js';
 import type { ThreadRequest } from '../thread/messages.js';
 import { OccasionalThread } from '../thread/occasional-thread.js';

@@ -7,12 +7,15 @@
  *  2. `index`: each index is read, and subtracts from them.
  *  3. `lookups`: the rows of the buckets that differ are looked up in every index.
  *
+ * The table `valueBlocks` has no index. In its third phase, each step compares the documents of one block with their pages.
+ *
  * Invariant: only a lookup reports damage. Writes between the steps, and outdated sums, cost time but cause no false report.
  */
 import type { Work } from '@grevy/runtime';
 import { KEYS_PER_SCRUB_BUCKET } from '../limits.js';
 import type { Database } from '../storage/sqlite.js';
 import { inSnapshot } from '../storage/transaction.js';
+import { checkNextBlock } from '../storage/variables/document-check.js';
 import { BucketSums } from './bucket-sums.js';
 import { IndexScan } from './index-scan.js';
 import type { Place } from './places.js';
@@ -71,7 +74,8 @@ export class ScrubPass {
       if (this.#at.phase === 'done' && !this.#beginNextTable()) return undefined;
       const rows = (this.#rows ??= new TableScan(this.database, this.#at.table));
       if (this.#at.phase === 'rows') return this.#readRows(rows);
-      return this.#at.phase === 'index' ? this.#readIndex(rows) : this.#lookUp(rows);
+      if (this.#at.phase === 'index') return this.#readIndex(rows);
+      return rows.table === 'valueBlocks' ? this.#lookUpDocuments() : this.#lookUp(rows);
     });
   }
 
@@ -129,6 +133,13 @@ export class ScrubPass {
         : rows.read(firstKey > reached ? [firstKey - 1] : this.#at.after, true);
     this.#at = read?.last === undefined ? { ...this.#at, phase: 'done' } : { ...this.#at, after: read.last };
     return { rows: read?.count ?? 0, scannedBytes: read?.bytes ?? 0 };
+  }
+
+  #lookUpDocuments(): Work {
+    const checked = checkNextBlock(this.database, Number(this.#at.after[0] ?? -Infinity));
+    this.#at =
+      checked === undefined ? { ...this.#at, phase: 'done' } : { ...this.#at, after: [checked.lastKey] };
+    return checked?.work ?? {};
   }
 }
 

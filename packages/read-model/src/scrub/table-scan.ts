@@ -1,6 +1,6 @@
 /** Reads the rows of a table in the order of their keys, a few at a time. */
 import { SCRUBBED_ROWS_PER_STEP } from '../limits.js';
-import { damage } from '../storage/integrity.js';
+import { damage } from '../storage/damage.js';
 import { primaryKeyOf } from '../storage/primary-key.js';
 import type { Database, SqlRow } from '../storage/sqlite.js';
 import { columnsOf } from '../storage/table-columns.js';

@@ -11,6 +11,11 @@ export function isDamage(error: unknown): boolean {
   return texts.some((text) => /malformed|not a database|database corruption/i.test(text));
 }
 
+/** Creates an error with SQLite's own message for corruption, so that it is handled like any damage that SQLite finds. */
+export function damage(finding: string): Error {
+  return new Error(`database disk image is malformed: ${finding}`);
+}
+
 /** Marks the file as damaged for the next start, because the damage was found while the file was in use. */
 export function markDamaged(file: string): void {
   writeFileSync(markOf(file), '');

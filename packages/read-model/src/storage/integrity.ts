@@ -3,9 +3,11 @@
  * written. Large files that are in use are checked in the background instead (`scrub/scrub-pass.ts`).
  */
 import { MAX_CHECKED_FILE_BYTES } from '../limits.js';
+import { damage } from './damage.js';
 import { findDifferingIndex } from './index-digests.js';
 import { pragma } from './pragma.js';
 import type { Database } from './sqlite.js';
+import { checkDocuments } from './variables/document-check.js';
 
 /**
  * A limit so high that SQLite's integrity check reports all findings. The default limit of 100 could be filled by harmless
@@ -30,14 +32,17 @@ export function checkWholeFile(database: Database): void {
   runCheck(database, 'quick_check');
   const index = findDifferingIndex(database);
   if (index !== undefined) throw damage(`the index ${index} does not match its table`);
+  checkDocuments(database);
 }
 
 /**
- * Runs SQLite's integrity check. It looks each row up in each index, so the file has to fit into memory.
+ * Runs SQLite's integrity check, and checks the documents of variables. SQLite looks each row up in each index, so the file has to
+ * fit into memory.
  * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
  */
 export function checkIntegrity(database: Database): void {
   runCheck(database, 'integrity_check');
+  checkDocuments(database);
 }
 
 export function isSmall(database: Database): boolean {
@@ -51,9 +56,4 @@ function runCheck(database: Database, check: 'integrity_check' | 'quick_check'):
     .flatMap((row) => Object.values(row))
     .find((finding) => finding !== 'ok' && !finding.includes('imprecise floating-point'));
   if (found !== undefined) throw damage(found);
-}
-
-/** Creates an error with SQLite's own message for corruption, so that it is handled like any damage that SQLite finds. */
-export function damage(finding: string): Error {
-  return new Error(`database disk image is malformed: ${finding}`);
 }

@@ -10,6 +10,7 @@ import type { PartitionRow } from '../../storage/shared-rows.js';
 import { connect, type Database, type SqlRow } from '../../storage/sqlite.js';
 import { columnsOf } from '../../storage/table-columns.js';
 import { inTransaction } from '../../storage/transaction.js';
+import { removeUnreadableDocuments } from '../../storage/variables/document-check.js';
 import { MEMBERS, VARIABLE_ROWS } from '../../storage/variables/relations.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
 import { forReadableRows } from './readable-rows.js';
@@ -33,20 +34,22 @@ const SAVED_TABLES = ['partitions', 'historyGaps', ...Object.keys(NUMBERED_TABLE
 export async function salvage(damagedFile: string, target: string, purgeId: number): Promise<Salvaged> {
   const copy = `${target}.damaged-copy`;
   try {
-    const damagedTables = copyReadableTables(await openCopy(damagedFile, copy), target);
+    const damagedTables = new Set(copyReadableTables(await openCopy(damagedFile, copy), target));
     return withDatabase(target, (database) => {
-      if (damagedTables.includes('partitions')) estimatePartitions(database, purgeId);
+      // One document that cannot be parsed would make the whole merge fail.
+      if (removeUnreadableDocuments(database)) damagedTables.add('variableDocuments');
+      if (damagedTables.has('partitions')) estimatePartitions(database, purgeId);
       const positions = new Map<number, number>();
       for (const { id, position, recordTimeMs } of database
         .prepare<PartitionRow>('SELECT * FROM partitions')
         .all()) {
         positions.set(id, position);
-        if (damagedTables.length === 0) continue;
+        if (damagedTables.size === 0) continue;
         // Mark the partition's whole history as a gap, because it is unknown from which period the lost rows were.
         const until = { untilPosition: position, untilMs: recordTimeMs };
         replaceGaps(database, id, [{ fromPosition: 0, fromMs: 0, ...until, isAccepted: false }]);
       }
-      return { damagedTables, positions };
+      return { damagedTables: [...damagedTables], positions };
     });
   } finally {
     removeDatabase(copy);

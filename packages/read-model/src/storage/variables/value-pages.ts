@@ -47,8 +47,8 @@ export function removeEntries(database: Statements, documents: readonly Members[
   const blocks: BlockEntries[] = [];
   for (const document of documents) {
     if (document.key > (blocks.at(-1)?.block ?? 0)) {
-      const block = database.prepare<{ block: number | null }>(BLOCK_OF_DOCUMENT).get(document.key)?.block;
-      if (typeof block !== 'number') continue;
+      const block = blockOf(database, document.key);
+      if (block === undefined) continue;
       blocks.push(new BlockEntries(block));
     }
     blocks.at(-1)?.add(document);
@@ -57,6 +57,11 @@ export function removeEntries(database: Statements, documents: readonly Members[
     for (const { isNumeric, name, entries } of collected.sorted())
       removeFromPages(database, [isNumeric, name, collected.block], entries);
   }
+}
+
+/** Returns the block that indexes the document with this key, or undefined if the document follows its partition's last block. */
+export function blockOf(database: Statements, key: number): number | undefined {
+  return database.prepare<{ block: number | null }>(BLOCK_OF_DOCUMENT).get(key)?.block ?? undefined;
 }
 
 function removeFromPages(database: Statements, column: readonly number[], removed: readonly string[]): void {
@@ -82,6 +87,6 @@ function removeFromPages(database: Statements, column: readonly number[], remove
   }
 }
 
-function boundsOf(page: string): readonly [first: string, last: string] {
+export function boundsOf(page: string): readonly [first: string, last: string] {
   return [lineAt(page, 0), page.slice(page.lastIndexOf(LINE_BREAK) + 1)];
 }

@@ -1,0 +1,115 @@
+// Each check of a file finds damage in the documents of variables and in their pages, and an erasure leaves nothing in either.
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { makeKey } from '@grevy/protocol';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { MAX_CHECKED_FILE_BYTES } from '../src/limits.js';
+import { Projection } from '../src/projection/projection.js';
+import { INSTANCE_DELETIONS } from '../src/retention/remove-instances.js';
+import { ScrubPass } from '../src/scrub/scrub-pass.js';
+import { type ErasureCursor, FileErasure } from '../src/storage/erasure.js';
+import { checkIfSmall, checkWholeFile } from '../src/storage/integrity.js';
+import { openDatabase } from '../src/storage/open-database.js';
+import type { Database } from '../src/storage/sqlite.js';
+
+const keyOf = (partitionId: number, index: number) => makeKey(partitionId, 10 * index);
+
+/** Each of two partitions gets two blocks of five documents, and two documents after them. A page has about two entries. */
+function history(file = ':memory:'): Database {
+  const database = openDatabase(file);
+  onTestFinished(() => database.close());
+  for (const partitionId of [1, 2]) {
+    const projection = new Projection(database, partitionId);
+    const { documents, names } = projection.tables;
+    documents.sizes = { membersPerBlock: 10, pageLength: 20 };
+    for (let index = 1; index <= 12; index += 1) {
+      const key = keyOf(partitionId, index);
+      const texts = [`"v${partitionId}-${index}."`, `${index}`];
+      const members = { names: [names.idOf('text'), names.idOf('number')], texts };
+      documents.add({ key, instance: key, changedMs: 0, since: 10 * index, actor: null, ...members });
+      projection.write();
+    }
+  }
+  return database;
+}
+
+/** Resumes a pass shortly before the tables of the documents, and restarts it after each step. */
+function scrubWithRestarts(database: Database): void {
+  const position = JSON.stringify({ table: 'userTasks', phase: 'done', after: [], sums: [] });
+  for (let pass = new ScrubPass(database, position); pass.step();)
+    pass = new ScrubPass(database, pass.position);
+}
+
+function checkAsLargeFile(database: Database): void {
+  database.exec(`CREATE TABLE padding AS SELECT zeroblob(${MAX_CHECKED_FILE_BYTES})`);
+  checkWholeFile(database);
+}
+
+const ofDocument = (index: number, change: string) =>
+  `UPDATE variableDocuments SET ${change} WHERE key = ${keyOf(2, index)}`;
+const ofPage = (change: string) => `UPDATE valuePages SET ${change} WHERE entries LIKE '%v2-7.%'`;
+
+const MISMATCH = /malformed: block \d+ of valuePages does not match its documents$/;
+const UNPARSED = /malformed: row \d+ of variableDocuments cannot be parsed$/;
+
+describe.for(Object.entries({ scrubWithRestarts, checkIfSmall, checkAsLargeFile }))('%s', ([, check]) => {
+  it('accepts a sound history', () => {
+    expect(() => check(history())).not.toThrow();
+  });
+
+  it.for([
+    ['a changed value', ofDocument(7, "texts = replace(texts, 'v', 'w')"), MISMATCH],
+    ['a changed name', ofDocument(1, "names = '[1,7]'"), MISMATCH],
+    ['a lost document', `DELETE FROM variableDocuments WHERE key = ${keyOf(1, 3)}`, MISMATCH],
+    ['a changed entry', ofPage("entries = replace(entries, 'v2-7', 'v2-6')"), MISMATCH],
+    ['a changed bound', ofPage("firstEntry = 'z'"), MISMATCH],
+    ['a lost entry', ofPage('entries = lastEntry, firstEntry = lastEntry'), MISMATCH],
+    ['a lost page', "DELETE FROM valuePages WHERE entries LIKE '%v2-7.%'", MISMATCH],
+    [
+      'a lost page of numbers',
+      'DELETE FROM valuePages WHERE id = (SELECT max(id) FROM valuePages WHERE isNumeric)',
+      MISMATCH,
+    ],
+    ['a lost block', `DELETE FROM valueBlocks WHERE block = ${keyOf(2, 5)}`, MISMATCH],
+    ['texts that are no JSON', ofDocument(7, 'texts = substr(texts, 2)'), UNPARSED],
+    ['names that are no list', ofDocument(7, "names = '12'"), UNPARSED],
+    ['a value that is no text', ofDocument(7, "texts = '[1,2]'"), UNPARSED],
+    ['names that are no JSON after the last block', ofDocument(12, "names = '[1,2'"), UNPARSED],
+  ] as const)('finds %s', ([, change, finding]) => {
+    const database = history();
+    database.exec(change);
+    expect(() => check(database)).toThrow(finding);
+  });
+});
+
+it('accepts the file of a release that has no documents', () => {
+  const database = history();
+  database.exec('DROP TABLE variableDocuments; DROP TABLE valuePages; DROP TABLE valueBlocks');
+  expect(() => checkWholeFile(database)).not.toThrow();
+});
+
+it('leaves no byte of an erased value in the file, wherever in a page it was', () => {
+  const directory = mkdtempSync(join(tmpdir(), 'read-model-document-check-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, 'read-model.db');
+  const database = history(file);
+  // These are a page's first entry, a last one, the only one, and an unindexed value.
+  const erased = [1, 4, 5, 12];
+  const projection = new Projection(database, 1);
+  const instances = JSON.stringify(erased.map((index) => keyOf(1, index)));
+  projection.tables.documents.unindex(instances);
+  for (const deletion of INSTANCE_DELETIONS) projection.tables.statements.add(deletion, instances);
+  projection.write();
+
+  const descriptor = openSync(file, 'r+');
+  const erasure = new FileErasure(file, descriptor);
+  for (let cursor: ErasureCursor = 'start'; cursor !== 0;) cursor = erasure.step(cursor);
+  erasure.close();
+  closeSync(descriptor);
+
+  const bytes = Buffer.concat([readFileSync(file), readFileSync(`${file}-wal`)]);
+  const indexes = Array.from({ length: 12 }, (_, index) => index + 1);
+  expect(indexes.filter((index) => !bytes.includes(`v1-${index}.`))).toEqual(erased);
+  checkIfSmall(database);
+});
