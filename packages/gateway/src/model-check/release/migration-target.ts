@@ -106,7 +106,10 @@ export class MigrationTarget {
     const known = this.#sources.get(source);
     if (known !== undefined) return known;
     const { process, sources } = follow(readBound(source));
-    const skipped = new SkippedWrites(process, readModelData(sources, this.contract));
+    const skipped = new SkippedWrites(
+      process,
+      readModelData(sources, this.contract && withoutReads(this.contract)),
+    );
     this.#sources.set(source, skipped);
     return skipped;
   }
@@ -149,4 +152,12 @@ export function checkMigratedData({
     byState.set(state, data);
     return data;
   });
+}
+
+/** The contract describes the target's workers. What they read may be new, so it excuses no variable that an instance misses. */
+function withoutReads(contract: Contract): Contract {
+  const jobs = [...contract.jobs].map(
+    ([type, job]) => [type, { ...job, reads: { ...job.reads, schema: {} } }] as const,
+  );
+  return { ...contract, jobs: new Map(jobs) };
 }
