@@ -24,7 +24,8 @@ test('50 connections with a waiting poll and a job stream each, opened and dropp
     await until(() => gateway.load.openPolls === 0 && gateway.load.openJobStreams === 0);
   }
 
-  expect(bus.jobStreams.size).toBe(0);
+  // The subscription of the polls outlives the last of them for a moment.
+  await until(() => bus.jobStreams.size === 0);
   expect(await client.call('Topology', {})).toMatchObject({ clusterSize: 1 });
 });
 

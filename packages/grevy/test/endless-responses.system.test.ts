@@ -69,10 +69,11 @@ it('the S3 server of backups', async () => {
 it('the issuer at which browsers sign in', async () => {
   const settings = { name: undefined, audience: 'a', clientId: 'b', clientSecret: 'c', scopes: [] };
   const issuerAt = (address: string) => new Issuer({ ...settings, url: address }, SYSTEM_RUNTIME);
+  const tooLarge = { cause: { message: expect.stringMatching(TOO_LARGE) } };
 
-  await expect(issuerAt(url).begin(url)).rejects.toThrow(TOO_LARGE);
+  await expect(issuerAt(url).begin(url)).rejects.toMatchObject(tooLarge);
   await expect(issuerAt(`${url}/discoverable`).renew('t')).resolves.toMatchObject({
     kind: 'postponed',
-    cause: { cause: { message: expect.stringMatching(TOO_LARGE) } },
+    cause: { cause: tooLarge },
   });
 });
