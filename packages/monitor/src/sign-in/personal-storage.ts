@@ -17,6 +17,8 @@ export const PERSON_KEY = 'grevy-person';
  * sign-in, a person is the name that the user types. The lists survive a change of name, because testers switch between roles.
  */
 export const REQUESTS_PREFIX = `grevy-requests${BASE_PATH}:` as const;
+/** The key under which `sessionStorage` has the fingerprints of the last form without a draft that this tab has opened. */
+export const LAST_OPENED_KEY = 'grevy-last-opened-form';
 const OWNER_KEY = `grevy-owner${BASE_PATH}`;
 
 /** Returns the storage key of a user's saved filters. It includes the username, because saved filters outlast a sign-out. */
@@ -92,6 +94,7 @@ export function noteSignedIn(name: string): void {
 
 export function removePersonalData(): void {
   for (const key of [...draftKeys(), VIEWS_KEY, PERSON_KEY, OWNER_KEY]) localStorage.removeItem(key);
+  sessionStorage.removeItem(LAST_OPENED_KEY);
 }
 
 /**
@@ -106,5 +109,6 @@ export function noteSignedOut(): void {
 
 function reloadForNobody(): void {
   hasLeft = true;
+  sessionStorage.removeItem(LAST_OPENED_KEY);
   location.reload();
 }

@@ -6,12 +6,9 @@ import type { UserTask } from '@grevy/api';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Draft } from '../forms/form-viewer.js';
 import type { PendingKey } from '../server/start-attempts.js';
-import { DRAFT_PREFIX, draftKeys, readStored, store } from '../sign-in/personal-storage.js';
+import { DRAFT_PREFIX, draftKeys, LAST_OPENED_KEY, readStored, store } from '../sign-in/personal-storage.js';
 
 const KEPT_MS = 30 * 24 * 3_600_000;
-
-/** The name under which `sessionStorage` has the fingerprints of the last form without a draft that this tab has opened. */
-const LAST_OPENED = 'grevy-last-opened-form';
 
 interface StoredDraft extends Draft {
   readonly savedMs: number;
@@ -114,13 +111,13 @@ interface LastOpened {
 }
 
 function lastOpened(key: string): Draft | undefined {
-  const last = JSON.parse(sessionStorage.getItem(LAST_OPENED) ?? 'null') as LastOpened | null;
+  const last = JSON.parse(sessionStorage.getItem(LAST_OPENED_KEY) ?? 'null') as LastOpened | null;
   return last?.key === key ? last.draft : undefined;
 }
 
 function setLastOpened(last: LastOpened | null): void {
   try {
-    sessionStorage.setItem(LAST_OPENED, JSON.stringify(last));
+    sessionStorage.setItem(LAST_OPENED_KEY, JSON.stringify(last));
   } catch {
     // The storage is full, so the form opens after a reload as if for the first time.
   }
