@@ -118,9 +118,10 @@ const ACTIONS: Record<Exclude<keyof typeof NEEDS, Combined>, [Needs, () => Promi
     async () => {
       await readModels('order');
       const sourceElementInstruction = { sourceType: 'byId', sourceElementId: 'work' };
-      await asOlga('POST', `/grevy/process-instances/${await start()}/modification`, {
-        moveInstructions: [{ sourceElementInstruction, targetElementId: 'later' }],
-      });
+      const path = `/grevy/process-instances/${await start()}/modification`;
+      const moveInstructions = [{ sourceElementInstruction, targetElementId: 'later' }];
+      const { conflicts } = await asOlga('POST', `${path}-dry-run`, { moveInstructions });
+      await asOlga('POST', path, { moveInstructions, acceptedConflictIds: conflicts.map(({ id }) => id) });
     },
   ],
   migrateInstance: [

@@ -45,15 +45,15 @@ const isAddedSinceRelease = ({ comment }) => comment?.startsWith('Since 8.') ===
 /** The properties that the client adds to a response from the trailers of its call. */
 const TRAILER_LINES = {
   TopologyResponse: [
-    "/** The gateway's Grevy release. Grevy 1.1 and later send it in a gRPC trailer. The property is not enumerable. */",
+    "/** The gateway's Grevy release. Grevy sends it in a gRPC trailer. The property is not enumerable. */",
     'readonly grevyVersion?: string | undefined;',
-    '/** An ID of the server that can change at a restart. Grevy 1.5 and later send it over gRPC. It is not enumerable. */',
+    '/** An ID of the server that can change at a restart. Grevy sends it over gRPC. It is not enumerable. */',
     'readonly installationId?: string | undefined;',
-    '/** Whether the server masks variables. Grevy 1.6 and later send this over gRPC. It is not enumerable. */',
+    '/** Whether the server masks variables. Grevy sends this over gRPC. It is not enumerable. */',
     'readonly hasMasks?: boolean | undefined;',
-    '/** The IDs of the brokers that are down, if any, which `brokers` omits. Grevy 1.7 and later send them over gRPC. */',
+    '/** The IDs of the brokers that are down, if any, which `brokers` omits. Grevy sends them over gRPC. */',
     'readonly downBrokerIds?: readonly number[];',
-    '/** Set if the server is a copy that was restored from a backup. Grevy 1.5 and later send this over gRPC. */',
+    '/** Set if the server is a copy that was restored from a backup. Grevy sends this over gRPC. */',
     'readonly isCopy?: true;',
   ],
 };

@@ -447,7 +447,7 @@ export interface TopologyResponse {
   readonly gatewayVersion: string;
   /** Since 8.9. The id of the cluster. */
   readonly clusterId?: string;
-  /** The gateway's Grevy release. Grevy 1.1 and later send it in a gRPC trailer. The property is not enumerable. */
+  /** The gateway's Grevy release. Grevy sends it in a gRPC trailer. The property is not enumerable. */
   readonly grevyVersion?: string | undefined;
   /** An ID of the server that can change at a restart. Grevy sends it over gRPC. It is not enumerable. */
   readonly installationId?: string | undefined;

@@ -55,7 +55,8 @@ function resourcesOf(marker: string): Record<string, string> {
         <parallelGateway id="fork" />${flow('start', 'fork')}${branches.map((id) => flow('fork', id)).join('')}
         ${task(`${marker}-pay`, 'pay')}${task(`${marker}-idle`, 'idle')}${task(`${marker}-broken`, 'pay', 'retries="=iban"')}
         <userTask id="${marker}-approve"><extensionElements>
-          ${form}<zeebe:assignmentDefinition assignee="=iban" candidateUsers="=[iban]" /></extensionElements></userTask>
+          ${form}<zeebe:assignmentDefinition assignee="=iban" candidateUsers="=[iban]" candidateGroups="${marker}-clerks" />
+        </extensionElements></userTask>
         ${catchEvent(`${marker}-paid`, 'paid')}${catchEvent(`${marker}-shipped`, 'shipped')}
         ${flow(`${marker}-paid`, `${marker}-shipped`)}
         <businessRuleTask id="${marker}-rate"><extensionElements>
