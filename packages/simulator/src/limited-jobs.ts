@@ -12,6 +12,7 @@ import {
   suspendProcessInstance,
 } from '@grevy/gateway/commands/suspend-process-instance';
 import { FULL_ACCESS, keyToText, type AnyRecord, type Key } from '@grevy/protocol';
+import { freesSlot } from './job-slots.js';
 import { oneTask } from './simulated-broadcaster.js';
 import type { SimulatedProcess } from './simulated-process.js';
 
@@ -21,7 +22,6 @@ const CALLER: Caller = { access: FULL_ACCESS, gone: false };
 const LONGEST_WORK_MS = 1500;
 const LONGEST_PAUSE_MS = 6000;
 const LONGEST_WAIT_MS = 150_000;
-const DEACTIVATIONS = ['COMPLETED', 'CANCELED', 'FAILED', 'TIMED_OUT', 'YIELDED'];
 
 const modelOf = (id: string) => ({
   name: `${id}.bpmn`,
@@ -150,7 +150,7 @@ export class LimitedJobs {
       if (valueType === 'JOB' && intent === 'CREATED') open.set(key, value.processInstanceKey);
       if (intent === 'COMPLETED' || intent === 'CANCELED') open.delete(key);
       if (intent === 'MIGRATED') migrated.add(key);
-      if (DEACTIVATIONS.includes(intent)) active.delete(key);
+      if (freesSlot(intent)) active.delete(key);
       for (const jobKey of valueType === 'JOB_BATCH' ? value.jobKeys : []) {
         if (active.add(jobKey).size > this.#maxActive)
           throw new Error(`Job ${keyToText(jobKey)} exceeds maxActive.`);

@@ -241,6 +241,25 @@ tableTest([
   expect(scene.poll()).toEqual([other]);
 });
 
+it.each([
+  ['COMPLETE', {}],
+  ['FAIL', { retries: 1 }],
+  ['THROW_ERROR', { errorCode: 'declined' }],
+])('frees the slot of a suspended job when its worker sends %s, and only once', (intent, result) => {
+  const { set, create, poll, byKey, onInstance, active } = sceneOf(2);
+  set({ maxActive: 1 });
+  const suspended = create(2);
+  expect(poll()).toEqual([suspended]);
+  const [next] = [create(1), create(1)];
+  onInstance('PROCESS_INSTANCE_SUSPENSION', 'SUSPEND', suspended);
+  expect(poll()).toEqual([]);
+  byKey('JOB', intent, suspended, result);
+  expect(poll()).toEqual([next]);
+  onInstance('PROCESS_INSTANCE_SUSPENSION', 'RESUME', suspended);
+  expect(poll()).toEqual([]);
+  expect(active()).toEqual([next]);
+});
+
 it('does not count the timeout of a job whose instance is suspended', () => {
   const { cluster, set, create, poll, onInstance } = sceneOf(1);
   set({ maxTimeouts: 1 });

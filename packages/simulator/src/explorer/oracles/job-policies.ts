@@ -1,9 +1,8 @@
 /** Checks that no job activation violates a policy's pause, `maxActive` or rate limit (spec 38 §1). */
-import type { JobPolicyValue, JobValue, Key, RecordOf } from '@grevy/protocol';
+import type { AnyRecord, JobPolicyValue, JobValue, Key, RecordOf } from '@grevy/protocol';
+import { freesSlot } from '../../job-slots.js';
 import { type Oracle, Violation } from '../oracle.js';
 import type { Product } from '../product.js';
-
-const DEACTIVATIONS = ['COMPLETED', 'CANCELED', 'FAILED', 'ERROR_THROWN', 'TIMED_OUT', 'YIELDED'];
 
 export function governs(policy: JobPolicyValue, job: JobValue): boolean {
   return (
@@ -32,17 +31,17 @@ export class LoggedPolicies {
 }
 
 export function jobPoliciesOracle(product: Product): Oracle {
-  return {
-    inspect() {
-      const check = new LimitCheck();
-      for (const record of product.records) {
-        if (record.recordType !== 'EVENT') continue;
-        if (record.valueType === 'JOB_POLICY') check.policies.read(record);
-        else if (record.valueType === 'JOB') check.readJob(record);
-        else if (record.valueType === 'JOB_BATCH') check.readBatch(record);
-      }
-    },
-  };
+  return { inspect: () => checkJobPolicies(product.records) };
+}
+
+export function checkJobPolicies(records: readonly AnyRecord[]): void {
+  const check = new LimitCheck();
+  for (const record of records) {
+    if (record.recordType !== 'EVENT') continue;
+    if (record.valueType === 'JOB_POLICY') check.policies.read(record);
+    else if (record.valueType === 'JOB') check.readJob(record);
+    else if (record.valueType === 'JOB_BATCH') check.readBatch(record);
+  }
 }
 
 class LimitCheck {
@@ -52,7 +51,7 @@ class LimitCheck {
   readonly #activationsMs = new Map<JobPolicyValue, readonly number[]>();
 
   readJob({ key, intent, value }: RecordOf<'JOB'>): void {
-    if (DEACTIVATIONS.includes(intent)) this.#active.delete(key);
+    if (freesSlot(intent)) this.#active.delete(key);
     else if (this.#active.has(key)) this.#active.set(key, value);
   }
 
