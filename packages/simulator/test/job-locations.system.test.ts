@@ -50,6 +50,8 @@ function gatewayOf({ cluster: { bus }, process }) {
       topology: () => bus.topology(),
       onTopologyChange: (listener) => bus.onTopologyChange(listener),
       onReconnect: (listener) => bus.onReconnect(listener),
+      // No job is offered, so that polls depend on announcements and queries alone.
+      openJobStream: () => ({ close: () => undefined }),
       onJobsAvailable: (listener) =>
         bus.onJobsAvailable((...announced) => gateway.losesAnnouncements || listener(...announced)),
       async send(request, timeoutMs) {
