@@ -47,18 +47,20 @@ export function lookedUpVariables(
     const { sql, parameters } = candidates.select(instance);
     const ofCandidates = (column: string) =>
       join([{ sql: `${column} IN (${sql})`, parameters }, variable], 'AND');
-    // There are few matching index entries, so scanning them all is cheaper than one index lookup per candidate instance. The
+    // If there are few matching index entries, scanning them all is cheaper than one index lookup per candidate instance. The
     // unary plus in the SQL stops SQLite from choosing those lookups.
-    if (passesAtMost(database, variable, ENTRIES_PER_CANDIDATE * fewCount))
-      return foundVariables(indexedKeys(ofCandidates('+instance')), variable);
-    if (variable.isWholeValue !== true) return undefined;
-    // The pages of members are not ordered by instance, so the documents of the candidates are read instead.
-    const narrowed = ofCandidates('instance');
-    return foundVariables(unionOf(keysOfRows(narrowed), selectMembers('key', narrowed)), variable);
+    const areFew = (keys: Condition) => passesAtMost(database, keys, ENTRIES_PER_CANDIDATE * fewCount);
+    if (variable.isWholeValue !== true)
+      return areFew(indexedKeys(variable))
+        ? foundVariables(indexedKeys(ofCandidates('+instance')), variable)
+        : undefined;
+    // The pages of members do not name the instance, so the documents of the candidates are read instead.
+    const rows = keysOfRows(ofCandidates(areFew(keysOfRows(variable)) ? '+instance' : 'instance'));
+    return foundVariables(unionOf(rows, selectMembers('key', ofCandidates('instance'))), variable);
   }
   if (variable.isBroad === true) expectScan();
   if (!isLookingUp) return listed(MAX_TRIED_ROWS);
-  const rows = countOfEntries(database, variable, rowsLeft() / ROWS_PER_LOOK_UP);
+  const rows = countOfEntries(database, indexedKeys(variable), rowsLeft() / ROWS_PER_LOOK_UP);
   requireRows(rows * ROWS_PER_LOOK_UP);
   return candidates.countWithin(rows / 2) === undefined
     ? foundVariables(indexedKeys(variable), variable)
@@ -115,14 +117,13 @@ function keysOfRows(variable: Condition): Condition {
 }
 
 /** Counts the matching index entries, and stops one entry after the limit. */
-function countOfEntries(database: Database, variable: Condition, limit: number): number {
-  const { sql, parameters } = indexedKeys(variable);
+function countOfEntries(database: Database, { sql, parameters }: Condition, limit: number): number {
   const last = limit === Infinity ? -1 : Math.max(0, Math.floor(limit)) + 1;
   return countOf(database, { sql: `${sql} LIMIT ?`, parameters: [...parameters, last] });
 }
 
 /** Whether a lookup scans at most this many index entries, including the entries that do not match. */
-function passesAtMost(database: Database, variable: Condition, entries: number): boolean {
-  const count = withinRows(entries / ENTRIES_PER_ROW, () => countOfEntries(database, variable, entries));
+function passesAtMost(database: Database, keys: Condition, entries: number): boolean {
+  const count = withinRows(entries / ENTRIES_PER_ROW, () => countOfEntries(database, keys, entries));
   return count !== undefined && count <= entries;
 }
