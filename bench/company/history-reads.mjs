@@ -34,7 +34,8 @@ export const HISTORY_OPERATIONS = {
  * @returns the `costs` by name, each with the `total` of a search or with a `failure`, and the most memory that the server has held
  */
 export async function measureReads({ data, services, meter, operations, report, depthShare = 1 }) {
-  const env = { ...LONG_RETENTION, ...meter.env };
+  // An installation keeps the rules that one operation has set, until other values are stated.
+  const env = { ...LONG_RETENTION, CAMUNDA_SECURITY_MULTITENANCY_CHECKSENABLED: 'false', ...meter.env };
   let startedMs = performance.now();
   let installation = await startInstallation({ data, services, env });
   try {
