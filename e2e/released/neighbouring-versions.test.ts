@@ -20,6 +20,20 @@ const NEIGHBOURS = [
   ['with an older server', RELEASE, undefined],
 ];
 
+/** Returns the key of an instance with a skipped row. The previous release cannot skip rows. */
+async function instanceWithSkippedRow(server): Promise<string> {
+  const loop = 'pay: serviceTask type=rows loop.inputCollection="=[1,2]" loop.sequential=true';
+  await deployed(server, modelToXml(`process rows\nstart: startEvent\n${loop}\nf: start -> pay`));
+  const { body } = await send(server, 'POST', '/process-instances', {
+    body: { processDefinitionId: 'rows' },
+  });
+  const skip = `/grevy/element-instances/${body.processInstanceKey}/row-skip`;
+  await expect
+    .poll(async () => (await send(server, 'POST', skip, { body: { item: 2 } })).status)
+    .toBeLessThan(300);
+  return body.processInstanceKey;
+}
+
 describe.skipIf(RELEASE === undefined)('every reading command works', () => {
   it.each(NEIGHBOURS)('%s', async (_, serverEntry, entry) => {
     const folder = directoryWith({});
@@ -31,6 +45,7 @@ describe.skipIf(RELEASE === undefined)('every reading command works', () => {
     );
     onTestFinished(() => server.stop());
     const keys = await fillWithEveryEvent(server.restAddress);
+    const skipped = serverEntry === undefined ? [await instanceWithSkippedRow(server)] : [];
 
     const read = async (path: string) => (await fetch(`http://${server.restAddress}/v2${path}`)).text();
     const everyKind = JSON.parse(
@@ -38,12 +53,13 @@ describe.skipIf(RELEASE === undefined)('every reading command works', () => {
     );
     const eventsOf = async (key: string) =>
       JSON.parse(await read(`/grevy/process-instances/${key}/events?allSteps=true`)).items;
-    const kinds = (await Promise.all(keys.map(eventsOf))).flat().map(({ kind }) => kind);
+    const kinds = (await Promise.all([...keys, ...skipped].map(eventsOf))).flat().map(({ kind }) => kind);
     expect.soft(everyKind.filter((kind) => !kinds.includes(kind))).toEqual(AFTER_A_GAP);
 
     const env = { ZEEBE_ADDRESS: server.address, ZEEBE_REST_ADDRESS: server.restAddress };
     const lines = [
       ...readingCommands(keys),
+      ...skipped.map((key) => `instance ${key}`),
       ...['cluster status', 'backup list', 'history status', 'refused list'].map(
         (line) => `${line} --management-address ${server.managementAddress}`,
       ),

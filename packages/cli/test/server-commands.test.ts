@@ -49,11 +49,13 @@ let lines: string[];
 const print = (text: string) => lines.push(...text.trimEnd().split('\n'));
 
 function configure(settings = {}, others = {}) {
+  const report = { notices: [], compatibility: { version: '8.8', origin: 'default' } };
   loadConfiguration.mockReturnValue({
     server: { ...DATA, readModel: {}, ...settings },
     log: { format: 'text' },
-    notices: [],
-    compatibility: { version: '8.8', origin: 'default' },
+    ...report,
+    noticesOfNode: [],
+    reportUnderRules: () => report,
     ...others,
   });
 }
@@ -244,7 +246,7 @@ describe('grevy start', () => {
   it('names its addresses and warnings, and limits the time of the stop', async () => {
     configure(
       { rest: { tls: {}, contextPath: '/bpm', pagesDirectory: 'pages', hasMcp: true } },
-      { notices: ['Unknown setting'] },
+      { noticesOfNode: ['Unknown setting'] },
     );
     server.openToOthers.mockReturnValue('Open to others');
     await start({});
