@@ -190,7 +190,7 @@ it(
   },
 );
 
-it('offers no username for a hand-over that only a role or a task names, and finds people and their groups', async () => {
+it('offers no username as an assignee that only a role or a task names, and finds people and their groups', async () => {
   const { api, headersOf, call, names } = await start(methodOidc);
   await expect.poll(() => names({ ...RITA, email: 'rs@example.com' })).toEqual(['Rita']);
   await call(ROOT, 'POST', '/grevy/ready-roles', { role: 'clerk', ownerType: 'USER', ownerId: 'Rita' });
