@@ -37,7 +37,7 @@ it.each([
     { processInstanceKey: '1', businessId: 'A1' },
     'Process instance 1 has the business id A1',
   ],
-  ['status', 'topology', undefined, containing('Grevy 2.0.0 at 127.0.0.1:')],
+  ['status', 'topology', undefined, containing('Grevy 2.1.0 at 127.0.0.1:')],
 ])('grevy %s calls %s', async (line, method, request, text) => {
   const instance = { processInstanceKey: '1', bpmnProcessId: 'order', version: 2, variables: '{"a":1}' };
   const {
@@ -45,7 +45,7 @@ it.each([
   } = stub(GrevyClient.prototype, method, async () => ({
     ...instance,
     brokers: [{ nodeId: 0, host: 'node', port: 1, version: '8.3.13', partitions: [] }],
-    grevyVersion: '2.0.0',
+    grevyVersion: '2.1.0',
   }));
   const { output } = await grevy(`${line} --request-timeout 1m`);
   expect([calls.map(([sent]) => sent), output.at(-1)]).toEqual([[request], text]);
