@@ -11,7 +11,7 @@ import { NATS_SERVER } from './nats-program.js';
 export const LOGIN = { user: 'engine', password: 'a password of the tests' };
 export const SYSTEM_LOGIN = { user: 'operator', password: 'another one' };
 
-/** What docs/guides/cluster.md says that the user needs. */
+/** What docs/guides/external-nats.md says that the user needs. */
 const PERMISSIONS = {
   publish: ['grevy.>', '_INBOX.>', '$JS.API.INFO', '$JS.API.STREAM.>', '$JS.API.DIRECT.GET.>'],
   subscribe: ['grevy.>', '_INBOX.>', '$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.*'],
