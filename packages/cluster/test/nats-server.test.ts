@@ -55,6 +55,8 @@ it.each([
   [{ [cachedProgram()]: PINNED_VERSION, 'nats-server': '2.9.10' }, undefined, /.nats-server$/],
   [{ [cachedProgram()]: PINNED_VERSION, mine: '2.9.10' }, 'mine', /2.9.10, which can lose/],
   [{ [cachedProgram()]: '2.14.0' }, undefined, /none was found/],
+  [{ [cachedProgram('2.15.3')]: '2.15.3' }, undefined, /grevy.nats-server-2\.15\.3.nats-server$/],
+  [{ [cachedProgram('2.15.3')]: '2.15.3', [cachedProgram()]: PINNED_VERSION }, undefined, PINNED_VERSION],
 ])('searches the setting, the PATH and the cache for the program (%#)', async (versions, path, outcome) => {
   install(versions);
   expect(await outcomeAfter(0, findServerProgram(path))).toMatch(outcome);

@@ -3,7 +3,7 @@ import { execFile } from 'node:child_process';
 import { mkdir, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { cachedProgram, isPinnedVersion, PINNED_VERSION } from '@grevy/cluster/server-program';
+import { cachedProgram, hasVersion, PINNED_VERSION } from '@grevy/cluster/server-program';
 import {
   ConfigurationError,
   readConfiguration,
@@ -51,7 +51,7 @@ export async function fetchNats(
   stopped: AbortSignal,
 ): Promise<string> {
   const target = cachedProgram();
-  if (await isPinnedVersion(target)) return target;
+  if (await hasVersion(target, PINNED_VERSION)) return target;
   if (!/^https?:\/\/[^@?#]+$/.test(mirror) || !URL.canParse(mirror))
     throw new UsageFailure(
       'GREVY_NATS_MIRROR (grevy.nats.mirror) needs an HTTP URL without a password or a query.',
@@ -114,7 +114,7 @@ async function buildWithGo(
 }
 
 async function checkVersion(program: string): Promise<void> {
-  if (!(await isPinnedVersion(program)))
+  if (!(await hasVersion(program, PINNED_VERSION)))
     throw new Error(`the program does not start as version ${PINNED_VERSION}`);
 }
 

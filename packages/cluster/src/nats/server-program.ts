@@ -13,8 +13,9 @@ import { ClusterError } from '../cluster-error.js';
 const OLDEST = [2, 15, 0] as const;
 /** The version of `nats-server` whose files Grevy can read. NATS may use a different file format in any other version. */
 export const TESTED_MINOR_VERSION = '2.15';
+const PINNED_PATCH = 4;
 /** The version that `grevy nats install` and `grevy demo --cluster` fetch. The image and CI have the same one. */
-export const PINNED_VERSION = `${TESTED_MINOR_VERSION}.4`;
+export const PINNED_VERSION = `${TESTED_MINOR_VERSION}.${PINNED_PATCH}`;
 const WHERE_TO_GET = `Run "grevy nats install" to fetch it, or put ${TESTED_MINOR_VERSION}.x on the PATH, or set GREVY_NATS_SERVER to its path.`;
 const VERSION_TIMEOUT_MS = 10_000;
 
@@ -40,7 +41,11 @@ export async function findServerProgram(path: string | undefined): Promise<strin
     problem = tooOldProblem(program, version);
     break;
   }
-  if (await isPinnedVersion(cachedProgram())) return cachedProgram();
+  // An upgrade of Grevy may pin a newer patch, and its brokers must still start with the one that was fetched before.
+  for (let patch = PINNED_PATCH; patch >= 0; patch -= 1) {
+    const version = `${TESTED_MINOR_VERSION}.${patch}`;
+    if (await hasVersion(cachedProgram(version), version)) return cachedProgram(version);
+  }
   throw new ClusterError('NO_SERVER', `${problem}. ${WHERE_TO_GET}`);
 }
 
@@ -54,15 +59,15 @@ async function checkedProgram(path: string): Promise<string> {
   return path;
 }
 
-/** Returns the path of the pinned version in the user's cache, whether or not it has been fetched. */
-export function cachedProgram(): string {
+/** Returns the path of a version in the user's cache, whether or not it has been fetched. */
+export function cachedProgram(version = PINNED_VERSION): string {
   const cache = process.env['XDG_CACHE_HOME'] || resolve(homedir(), '.cache');
-  return resolve(cache, 'grevy', `nats-server-${PINNED_VERSION}`, 'nats-server');
+  return resolve(cache, 'grevy', `nats-server-${version}`, 'nats-server');
 }
 
-/** Whether the program starts and reports the pinned version. */
-export async function isPinnedVersion(program: string): Promise<boolean> {
-  return (await versionOf(program).catch(() => '')).trim().endsWith(` v${PINNED_VERSION}`);
+/** Whether the program starts and reports this version. */
+export async function hasVersion(program: string, version: string): Promise<boolean> {
+  return (await versionOf(program).catch(() => '')).trim().endsWith(` v${version}`);
 }
 
 async function versionOf(program: string): Promise<string> {
