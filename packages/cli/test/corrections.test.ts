@@ -156,6 +156,23 @@ it('fails if the incident returns at once', { tags: 'long' }, async () => {
   });
 });
 
+it("previews and applies the guide's correction", { tags: 'long' }, async () => {
+  const key = await failed('guide', 'in.body.iban="=customer.iban"', {
+    customer: { name: 'Ann', iban: 'XX00' },
+  });
+  const [words] = grevyArgumentsWith('docs/guides/correcting-data.md', 'grevy retry', { KEY: key });
+  const preview = words.join(' ');
+
+  expect((await grevy(preview)).stdout).toContain(
+    'Would replace customer.iban in guide with a string.\nWould refresh body in step.\n',
+  );
+  await grevy(preview.replace(' --dry-run', ''));
+
+  expect(await failJobs('guide')).toMatchObject([
+    { body: { iban: 'DE02' }, customer: { name: 'Ann', iban: 'DE02' } },
+  ]);
+});
+
 it('previews edits by path, and applies the same ones', { tags: 'long' }, async () => {
   const key = await failed('preview', 'in.to="=payee.iban" in.zip="=payee.zip" in.sum="=sum(items.price)"', {
     payee: { iban: 'XX001122', zip: '123' },
@@ -348,7 +365,7 @@ describe('a loop over travellers', () => {
     ]);
   });
 
-  const SKIP_RECIPE = ['docs/guides/errors-and-retries.md', 'grevy skip'] as const;
+  const SKIP_RECIPE = ['docs/guides/correcting-data.md', 'grevy skip'] as const;
 
   async function skipFailedRow(type: string) {
     const [, key] = /"incidentKey": ?"(\d+)"/.exec((await grevy(`incidents process:${type} --json`)).stdout);
