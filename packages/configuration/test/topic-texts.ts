@@ -44,12 +44,12 @@ export const TOPICS = {
   storage: {
     title: 'Data and disk space',
     introduction:
-      'These settings say where a broker keeps its log and its state. See [Production](../guides/production.md).',
+      'These settings say where a broker keeps its log and its state. See [Disk space](resources.md#disk-space).',
   },
   history: {
     title: 'History',
     introduction:
-      'The read model is Grevy’s built-in database of the current state and the history, which searches and the web pages show.',
+      'The read model is Grevy’s built-in database of the current state and the history, which searches and the web pages show. See [Retention](../guides/retention.md).',
   },
   backups: { title: 'Backups', introduction: 'See [Backup and restore](../guides/backup.md).' },
   documents: { title: 'Documents', introduction: 'See [Documents](../guides/documents.md).' },
