@@ -35,6 +35,7 @@ const NOT_RUN = [
   'json',
   'yaml',
   'properties',
+  'ini',
   'promql',
   'ts excerpt',
   'sh install',

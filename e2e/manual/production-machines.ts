@@ -1,0 +1,187 @@
+// The machines of docs/guides/production.md, each a folder with ports of its own on loopback. Their files are the guide's blocks,
+// in which only addresses, ports and paths are replaced.
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdirSync, readFileSync, symlinkSync } from 'node:fs';
+import { delimiter, dirname, join } from 'node:path';
+import { parseEnv } from 'node:util';
+import { put } from '@grevy/test-support/mocks/temporary-files';
+import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
+import { freePorts } from '@grevy/test-support/network/free-port';
+import type { Finished } from '@grevy/test-support/processes/run-program';
+import { scriptWith } from '@grevy/test-support/repository/pages';
+import { readText } from '@grevy/test-support/repository/repository';
+
+export const GUIDE = 'docs/guides/production.md';
+const NAMES = ['broker-0', 'broker-1', 'broker-2', 'gateway-0'];
+const PROGRAM = new URL('../../packages/grevy/bin/grevy.js', import.meta.url);
+const PATH = [dirname(process.execPath), process.env['PATH']].join(delimiter);
+
+interface Ports {
+  readonly grpc: number;
+  readonly rest: number;
+  readonly management: number;
+  readonly cluster: number;
+}
+
+interface Site {
+  readonly directory: string;
+  readonly alertUrl: string;
+  /** By the name of the machine. */
+  readonly ports: Readonly<Record<string, Ports>>;
+}
+
+function blockWith(part: string): string {
+  const blocks = [...readText(GUIDE).matchAll(/^```.*\n([^]*?)^```$/gm)].map(([, text = '']) => text);
+  const [block, ...others] = blocks.filter((text) => text.includes(part));
+  if (block === undefined || others.length > 0) throw new Error(`Not exactly one block has '${part}'`);
+  return block;
+}
+
+function bash(script: string, cwd: string, env: NodeJS.ProcessEnv): Promise<Finished> {
+  return new Promise((resolve) => {
+    const child = execFile('bash', ['-ec', script], { cwd, env }, (_error, stdout, stderr) =>
+      resolve({ exitCode: child.exitCode, stdout, stderr }),
+    );
+    child.stdin?.end();
+  });
+}
+
+/** Follows the guide until its services can be started. */
+export async function prepareMachines(directory: string, alertUrl: string): Promise<Machine[]> {
+  const ports: Record<string, Ports> = {};
+  for (const name of NAMES) {
+    const [grpc, rest, management, cluster] = await freePorts(4);
+    ports[name] = { grpc, rest, management, cluster };
+  }
+  const machines = NAMES.map((name) => new Machine(name, { directory, alertUrl, ports }));
+  const computer = join(directory, 'own-computer');
+  mkdirSync(computer);
+  mkdirSync(join(directory, 'backups'));
+  const made = await bash(machines[0].adapted(scriptWith(GUIDE, 'openssl req')), computer, { PATH });
+  if (made.exitCode !== 0) throw new Error(made.stderr);
+  for (const machine of machines) machine.install(join(computer, machine.name));
+  return machines;
+}
+
+export class Machine {
+  /** What the service has printed since its last start. */
+  log = '';
+  readonly ports: Ports;
+  readonly #root: string;
+  #service: ChildProcess | undefined;
+
+  constructor(
+    readonly name: string,
+    private readonly site: Site,
+  ) {
+    this.ports = site.ports[name];
+    this.#root = join(site.directory, name);
+  }
+
+  get isGateway(): boolean {
+    return this.name.startsWith('gateway');
+  }
+
+  /** A text of the guide as it applies on this machine. */
+  adapted(text: string): string {
+    const { directory, alertUrl, ports } = this.site;
+    // A gateway's machine has no backup directory.
+    const backups = join(this.isGateway ? this.#root : directory, 'backups');
+    return text
+      .replace(/https:\/\/chat\.example\.com/, alertUrl)
+      .replace(/([\w-]+)\.example\.com:26502/g, (_all, name: string) => `localhost:${ports[name].cluster}`)
+      .replace(/[\w$-]+\.example\.com/g, 'localhost')
+      .replaceAll('localhost:26500', `localhost:${this.ports.grpc}`)
+      .replaceAll('localhost:8080', `localhost:${this.ports.rest}`)
+      .replaceAll('0.0.0.0', '127.0.0.1')
+      .replace(/\/(etc|var\/lib|usr\/local)\//g, `${this.#root}$&`)
+      .replaceAll('/mnt/grevy-backups', backups);
+  }
+
+  /** @param folder what the guide's script has made for this machine */
+  install(folder: string): void {
+    const own = this.isGateway
+      ? blockWith('ZEEBE_STANDALONE_GATEWAY')
+      : blockWith('NODEID=0').replace('NODEID=0', `NODEID=${this.name.at(-1)}`);
+    cpSync(folder, this.adapted('/etc/grevy'), { recursive: true });
+    put(this.#root, {
+      'etc/grevy/application.yaml': this.adapted(blockWith('initialContactPoints')),
+      'etc/grevy/node.env': this.adapted(own) + this.#addresses(),
+      'etc/systemd/system/grevy.service': this.adapted(blockWith('[Service]')),
+    });
+    mkdirSync(this.adapted('/usr/local/bin'), { recursive: true });
+    symlinkSync(PROGRAM, this.adapted('/usr/local/bin/grevy'));
+    mkdirSync(this.adapted(`/var/lib/${this.directive('StateDirectory')}`), { recursive: true });
+  }
+
+  /** The value of a directive that the unit has once. */
+  directive(name: string): string {
+    const [value, ...others] = this.#directives(name);
+    if (value === undefined || others.length > 0) throw new Error(`The unit needs exactly one ${name}`);
+    return value;
+  }
+
+  /** The variables that systemd gives the service. */
+  variables(): NodeJS.Dict<string> {
+    const stated = this.#directives('Environment').map((line) => line.replaceAll(' ', '\n'));
+    const files = this.#directives('EnvironmentFile').map((file) => readFileSync(file, 'utf8'));
+    return { ...this.#ofUser(), ...parseEnv([...stated, ...files].join('\n')) };
+  }
+
+  /** Starts the service as systemd would, but without its sandbox. */
+  start(variables: NodeJS.Dict<string> = {}): Promise<number | null> {
+    const [program, ...args] = this.directive('ExecStart').split(' ');
+    const env = { ...this.variables(), ...variables };
+    const service = spawn(program, args, { cwd: this.directive('WorkingDirectory'), env, stdio: 'pipe' });
+    this.#service = service;
+    this.log = '';
+    for (const output of [service.stdout, service.stderr])
+      output.setEncoding('utf8').on('data', (text: string) => (this.log += text));
+    return once(service, 'close').then(() => service.exitCode);
+  }
+
+  /** Sends the unit's signal to the main process alone, as `KillMode=mixed` does, and returns the exit code. */
+  async stop(): Promise<number | null | undefined> {
+    const service = this.#service;
+    if (service?.exitCode === null && service.signalCode === null) {
+      service.kill(this.directive('KillSignal') as NodeJS.Signals);
+      await once(service, 'close');
+    }
+    return service?.exitCode;
+  }
+
+  /** Runs a command in the shell that the guide sets up. */
+  type(command: string): Promise<Finished> {
+    const management = `--management-address 127.0.0.1:${this.ports.management}`;
+    const addressed = command.replace(/grevy (backup create|config --running)/, `$& ${management}`);
+    const script = `${this.adapted(scriptWith(GUIDE, 'set -a'))}${addressed}`;
+    return bash(script, this.directive('WorkingDirectory'), this.#ofUser());
+  }
+
+  #directives(name: string): string[] {
+    const unit = readFileSync(this.adapted('/etc/systemd/system/grevy.service'), 'utf8');
+    return [...unit.matchAll(new RegExp(`^${name}=(.*)$`, 'gm'))].map(([, value = '']) => value);
+  }
+
+  #ofUser(): NodeJS.Dict<string> {
+    return {
+      PATH: [this.adapted('/usr/local/bin'), PATH].join(delimiter),
+      HOME: this.adapted('/var/lib/grevy'),
+      GREVY_NATS_SERVER: NATS_SERVER,
+    };
+  }
+
+  /** The guide leaves every port at its default, and listens on all addresses. */
+  #addresses(): string {
+    const clusterPort = this.isGateway ? 'ZEEBE_GATEWAY_CLUSTER_PORT' : 'ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT';
+    return [
+      'ZEEBE_BROKER_NETWORK_HOST=127.0.0.1',
+      'MANAGEMENT_SERVER_ADDRESS=127.0.0.1',
+      `ZEEBE_BROKER_GATEWAY_NETWORK_PORT=${this.ports.grpc}`,
+      `GREVY_REST_PORT=${this.ports.rest}`,
+      `MANAGEMENT_SERVER_PORT=${this.ports.management}`,
+      `${clusterPort}=${this.ports.cluster}\n`,
+    ].join('\n');
+  }
+}
