@@ -151,6 +151,18 @@ export class Machine {
     return service?.exitCode;
   }
 
+  /** Kills the main process, and then its `nats-server`, as `KillMode=mixed` does once the main process has ended. */
+  async crash(): Promise<void> {
+    const natsPid = this.natsPid();
+    this.#service.kill('SIGKILL');
+    await once(this.#service, 'close');
+    process.kill(natsPid, 'SIGKILL');
+  }
+
+  natsPid(): number {
+    return parseInt(readFileSync(this.adapted('/var/lib/grevy/data/nats/server.pid'), 'utf8'), 10);
+  }
+
   /** Runs a command in the shell that the guide sets up. */
   type(command: string): Promise<Finished> {
     const management = `--management-address 127.0.0.1:${this.ports.management}`;

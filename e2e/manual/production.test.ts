@@ -1,18 +1,20 @@
 // Follows docs/guides/production.md with three brokers and a gateway, and checks each of its promises. The tests build on each other.
 import { execFile } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { put } from '@grevy/test-support/mocks/temporary-files';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
+import type { Finished } from '@grevy/test-support/processes/run-program';
 import { scriptWith } from '@grevy/test-support/repository/pages';
 import { oneStepProcess, STEPS } from '@grevy/test-support/server/alerted-processes';
 import { MAX_STOP_MS } from '../../packages/cli/src/limits.js';
 import { GUIDE, prepareMachines, type Machine } from './production-machines.js';
 
 const EVENTUALLY = { timeout: 90_000, interval: 500 };
+const HEALTHY_REPLICA = /Partition \d : \w+, Healthy/g;
 const AS_SHOP = 'CAMUNDA_BASIC_AUTH_USERNAME=shop CAMUNDA_BASIC_AUTH_PASSWORD=$SHOP_PASSWORD';
 const CURL = 'curl -s --noproxy "*" --cacert $ZEEBE_CA_CERTIFICATE_PATH';
 const STATUS = `${CURL} -o /dev/null -w '%{http_code}'`;
@@ -56,6 +58,11 @@ async function start(started: readonly Machine[], variables = {}): Promise<void>
       expect(log).toContain(isGateway ? 'Gateway is ready!' : 'Broker is ready!');
   }, EVENTUALLY);
   await starting;
+}
+
+async function untilHealthy(): Promise<void> {
+  const replicas = async () => (await outputOf(gateway, 'grevy status')).match(HEALTHY_REPLICA);
+  await expect.poll(replicas, EVENTUALLY).toHaveLength(9);
 }
 
 /** Calls the REST API as the administrator. */
@@ -105,6 +112,7 @@ it('starts three brokers, and a gateway with their file', async () => {
 
   const contactPoints = brokers.map(({ ports }) => `localhost:${ports.cluster}`).join(', ');
   expect(gateway.log).toContain(`at ${contactPoints}, with TLS`);
+  expect(existsSync(gateway.adapted('/mnt/grevy-backups'))).toBe(false);
   for (const machine of machines) {
     expect(machine.log).toContain(`API /v2 (HTTPS): 127.0.0.1:${machine.ports.rest}`);
     expect(machine.log).toContain(`Management (HTTP): 127.0.0.1:${machine.ports.management}`);
@@ -115,15 +123,24 @@ it('passes the checks of the guide', async () => {
   await vi.waitFor(async () => {
     expect(completedBackups(await outputOf(brokers[0], 'grevy backup list'))).toHaveLength(1);
   }, EVENTUALLY);
+  await untilHealthy();
 
-  const outputs: Record<string, string> = {};
+  const results: Record<string, Finished> = {};
   for (const line of scriptWith(GUIDE, 'grevy status').trimEnd().split('\n'))
-    outputs[line.replace(/ +#.*/, '')] = await outputOf(brokers[0], line);
+    results[line.replace(/ +#.*/, '')] = await brokers[0].type(line);
 
-  expect(outputs['grevy status'].match(/Partition \d : \w+, Healthy/g)).toHaveLength(9);
-  expect(outputs['grevy problems']).toMatch(/no problem/i);
-  expect(completedBackups(outputs['grevy backup list'])).toHaveLength(2);
-  expect(outputs['grevy backup verify']).toContain('can be restored: 3 partition(s)');
+  const succeeded = (stdout: unknown = expect.any(String)) => ({ exitCode: 0, stdout, stderr: '' });
+  expect(results).toEqual({
+    'grevy config': succeeded(),
+    'grevy status': succeeded(),
+    'grevy problems': { exitCode: 0, stdout: '', stderr: 'No problems.\n' },
+    'grevy backup create': succeeded(expect.stringContaining('is complete')),
+    'grevy backup list': succeeded(),
+    'grevy backup verify': succeeded(expect.stringContaining('can be restored: 3 partition(s)')),
+    'grevy notifications test': succeeded(),
+  });
+  expect(results['grevy status'].stdout.match(HEALTHY_REPLICA)).toHaveLength(9);
+  expect(completedBackups(results['grevy backup list'].stdout)).toHaveLength(2);
   expect(posts()).toEqual([expect.stringMatching(/test/i)]);
 });
 
@@ -150,9 +167,8 @@ it('posts an alert about an incident', async () => {
   await expect.poll(posts, EVENTUALLY).toContainEqual(expect.stringMatching(/incident.*broken/is));
 });
 
-it('has logged no warning', () => {
-  for (const m of machines) console.log(m.log); // DEBUG
-  expect(machines.flatMap(warningsOf)).toEqual([]);
+it('has logged no warning but that of the incident', () => {
+  expect(machines.flatMap(warningsOf)).toEqual([expect.stringMatching(/Incident \d+: .* of broken/)]);
 });
 
 it.each([0, 3])('rejects clients without credentials or without TLS on machine %i', async (index) => {
@@ -168,15 +184,24 @@ it.each([0, 3])('rejects clients without credentials or without TLS on machine %
 
   expect(await outputOf(machine, 'grevy status')).toContain('Cluster size: 3');
   const anonymous = await machine.type(`unset \${!CAMUNDA_BASIC_AUTH_*}; grevy status`);
-  expect(anonymous).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/credentials/) });
+  expect(anonymous).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/Authentication failed/) });
   const insecure = `unset ZEEBE_CA_CERTIFICATE_PATH; ZEEBE_GRPC_ADDRESS=grpc://127.0.0.1:${grpc} grevy status`;
   expect(await machine.type(insecure)).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(/TLS/) });
+});
+
+it('asks for a certificate on the port between the machines', async () => {
+  for (const machine of machines) {
+    const trust = '-CAfile $ZEEBE_CA_CERTIFICATE_PATH -verify_hostname localhost';
+    const { stdout } = await machine.type(`openssl s_client -connect 127.0.0.1:${machine.ports.cluster} ${trust}`);
+
+    expect(stdout).toMatch(/Acceptable client certificate CA names\nCN ?= ?grevy-ca\n[^]*Verification: OK/);
+  }
 });
 
 it('stops a broker and its nats-server cleanly, while the others keep working', async () => {
   await outputOf(gateway, 'grevy backup create');
   const stopped = brokers[2];
-  const natsPid = parseInt(readFileSync(stopped.adapted('/var/lib/grevy/data/nats/server.pid'), 'utf8'), 10);
+  const natsPid = stopped.natsPid();
   expect(existsSync(`/proc/${natsPid}`)).toBe(true);
   const earlierWarnings = warningsOf(stopped);
 
@@ -186,6 +211,17 @@ it('stops a broker and its nats-server cleanly, while the others keep working', 
   expect(warningsOf(stopped)).toEqual(earlierWarnings);
   expect(existsSync(`/proc/${natsPid}`)).toBe(false);
   await runOrder(gateway);
+});
+
+it('survives a crash, after which systemd kills nats-server and starts the broker again', async () => {
+  await start([brokers[2]]);
+  await untilHealthy();
+
+  await brokers[0].crash();
+
+  await runOrder(gateway);
+  await start([brokers[0]]);
+  await untilHealthy();
 });
 
 it('lists the backups while no broker runs, and restores the newest', async () => {
@@ -200,7 +236,7 @@ it('lists the backups while no broker runs, and restores the newest', async () =
   // The next test cannot wait for 90 days, so it needs a clock that it can move.
   await start(machines, { ZEEBE_CLOCK_CONTROLLED: 'true' });
 
-  // The order that ran after the backup is gone.
+  // The orders that ran after the backup are gone.
   await expect.poll(completedOrders, EVENTUALLY).toEqual([orderKey]);
 });
 
