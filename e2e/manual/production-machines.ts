@@ -186,7 +186,9 @@ export class Machine {
 
   /** The guide leaves every port at its default, and listens on all addresses. */
   #addresses(): string {
-    const clusterPort = this.isGateway ? 'ZEEBE_GATEWAY_CLUSTER_PORT' : 'ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT';
+    const clusterPort = this.isGateway
+      ? 'ZEEBE_GATEWAY_CLUSTER_PORT'
+      : 'ZEEBE_BROKER_NETWORK_INTERNALAPI_PORT';
     return [
       'ZEEBE_BROKER_NETWORK_HOST=127.0.0.1',
       'MANAGEMENT_SERVER_ADDRESS=127.0.0.1',

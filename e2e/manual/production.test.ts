@@ -68,7 +68,10 @@ async function untilHealthy(): Promise<void> {
 /** Calls the REST API as the administrator. */
 async function call(machine: Machine, path: string, body: unknown): Promise<string> {
   const json = `-H 'content-type: application/json' -d '${JSON.stringify(body)}'`;
-  return outputOf(machine, `${CURL} --fail-with-body -u admin:$ADMIN_PASSWORD ${json} $ZEEBE_REST_ADDRESS${path}`);
+  return outputOf(
+    machine,
+    `${CURL} --fail-with-body -u admin:$ADMIN_PASSWORD ${json} $ZEEBE_REST_ADDRESS${path}`,
+  );
 }
 
 async function completedOrders(): Promise<string[]> {
@@ -82,7 +85,8 @@ async function runOrder(machine: Machine): Promise<string> {
   return String(JSON.parse(created).processInstanceKey);
 }
 
-const warningsOf = ({ log }: Machine): string[] => log.split('\n').filter((line) => /\b(WARN|ERROR)/.test(line));
+const warningsOf = ({ log }: Machine): string[] =>
+  log.split('\n').filter((line) => /\b(WARN|ERROR)/.test(line));
 const posts = (): string[] => chat.requests.map(({ body }) => JSON.parse(body.toString()).text);
 const completedBackups = (list: string): string[] => list.match(/^\d+(?= +COMPLETED)/gm) ?? [];
 
@@ -97,6 +101,15 @@ it('has a unit that systemd accepts, and that waits longer than a stop may take'
 
 it('has settings without a warning on each machine', async () => {
   for (const machine of machines) await outputOf(machine, 'grevy config');
+});
+
+it('rejects a server.port of Zeebe 8.3 instead of moving that port', async () => {
+  const command = 'unset MANAGEMENT_SERVER_PORT GREVY_REST_PORT; SERVER_PORT=9700 grevy config';
+
+  expect(await brokers[0].type(command)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('Replace it by management.server.port: 9700'),
+  });
 });
 
 it('is not restarted with invalid settings', async () => {
@@ -192,7 +205,9 @@ it.each([0, 3])('rejects clients without credentials or without TLS on machine %
 it('asks for a certificate on the port between the machines', async () => {
   for (const machine of machines) {
     const trust = '-CAfile $ZEEBE_CA_CERTIFICATE_PATH -verify_hostname localhost';
-    const { stdout } = await machine.type(`openssl s_client -connect 127.0.0.1:${machine.ports.cluster} ${trust}`);
+    const { stdout } = await machine.type(
+      `openssl s_client -connect 127.0.0.1:${machine.ports.cluster} ${trust}`,
+    );
 
     expect(stdout).toMatch(/Acceptable client certificate CA names\nCN ?= ?grevy-ca\n[^]*Verification: OK/);
   }

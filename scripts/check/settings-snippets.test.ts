@@ -11,12 +11,17 @@ import { USER_PAGES } from '@grevy/test-support/repository/pages';
 const directory = mkdtempSync(join(tmpdir(), 'grevy-snippets-'));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const SNIPPETS = USER_PAGES.flatMap((page) =>
-  [...readText(page).matchAll(/^```yaml\n([^]*?)^```$/gm)].map(([, text = '']) => ({ page, text })),
-).filter(
-  ({ text }) =>
-    /^(zeebe|grevy|camunda|server|management)[.:]/m.test(text) && !text.includes('zeebe-gateway:'),
-);
+/** Its file is complete and needs certificates, so `e2e/manual/production.test.ts` checks the same things. */
+const PRODUCTION_GUIDE = 'docs/guides/production.md';
+
+const SNIPPETS = USER_PAGES.filter((page) => page !== PRODUCTION_GUIDE)
+  .flatMap((page) =>
+    [...readText(page).matchAll(/^```yaml\n([^]*?)^```$/gm)].map(([, text = '']) => ({ page, text })),
+  )
+  .filter(
+    ({ text }) =>
+      /^(zeebe|grevy|camunda|server|management)[.:]/m.test(text) && !text.includes('zeebe-gateway:'),
+  );
 
 function fileWith(text: string): string {
   const file = join(directory, 'application.yaml');
