@@ -53,14 +53,11 @@ export const KEPT_WRITER_BYTES = 1024 * 1024;
 export const TURN_MS = 10;
 
 /**
- * A partition scans its definitions in short slices, to find those that older releases have deployed. This is the pause between
- * two slices.
+ * A partition scans its definitions in short slices, to find the outdated ones (ADR 119). This is the pause between two slices.
  */
 export const DEFINITION_SCAN_PAUSE_MS = 40;
 
-/**
- * The maximum number of definitions from older releases that the start-up warning names. Further definitions are only counted.
- */
+/** The maximum number of outdated definitions that the start-up warning names. Further definitions are only counted. */
 export const MAX_NAMED_OUTDATED_DEFINITIONS = 200;
 
 /**

@@ -1,8 +1,7 @@
-// What the text of --set means, and what the commands with edits do at an older server.
+// What the text of --set means.
 import { MAX_VARIABLE_EDITS } from '@grevy/protocol';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { EditArguments, editsMember } from '../src/commands/variables/edit-arguments.js';
-import { grevy, INCIDENT, INSTANCE, pageOf, rejected } from './mock-api.js';
 
 const typed = async (options, ...types) => new EditArguments(options).typed(async () => new Set(types));
 
@@ -90,35 +89,4 @@ it('names the scope in each edit', async () => {
   expect(editsMember(await typed({ set: ['a=1'], unset: ['b'] }), '7')).toBe(
     '"edits":[{"path":"a","value":1,"scopeKey":"7"},{"path":"b","unset":true,"scopeKey":"7"}]',
   );
-});
-
-describe('at a server of 1.5', () => {
-  const missing = (path) => [`POST ${path}`, rejected(404, `There is no endpoint at /v2${path}`)];
-  const SERVER = {
-    'POST /incidents/search': pageOf([INCIDENT]),
-    'POST /process-instances/search': pageOf([INSTANCE]),
-    'POST /variables/search': pageOf([]),
-    'POST /grevy/incidents/2/correction': rejected(400, 'Request property [edits] is unknown'),
-    'PUT /element-instances/1/variables': {},
-    ...Object.fromEntries(
-      [
-        '/grevy/incidents/2/correction/dry-run',
-        '/grevy/element-instances/1/variable-edits',
-        '/grevy/element-instances/1/variable-edits/dry-run',
-      ].map(missing),
-    ),
-  };
-  const run = async (line) => {
-    const result = await grevy(line.replace(' ', ' process:order --yes '), SERVER);
-    return { ...result, writes: result.requests.filter(([route]) => !/search|\/grevy\//.test(route)) };
-  };
-
-  it.each([
-    'retry --set a=1',
-    'retry --variables {"a":1} --dry-run',
-    'set-variables --set a=1',
-    'set-variables --variables {"a":1}',
-  ])('grevy %s fails, and falls back to no other write', async (line) => {
-    expect(await run(line)).toMatchObject({ exitCode: 1, writes: [] });
-  });
 });

@@ -13,7 +13,7 @@ const topologyWith = (role: string, health: string, more = {}) => ({
 });
 const timeout = (call: string) => new GatewayError(call, 'DEADLINE_EXCEEDED', 'Late');
 
-it('names the broker that is down after scaling, and only counts those of an older gateway', () => {
+it("names the broker that is down after scaling, and only counts those that Zeebe's gateway does not name", () => {
   expect(outageSentences(topologyWith('LEADER', 'HEALTHY', { downBrokerIds: [4] }))).toEqual([
     'Broker 4 is down.',
     expect.stringContaining('may itself be cut off'),

@@ -54,8 +54,7 @@ export class KeyedStarts {
     });
     if (!acceptsIdempotencyKeys(topology)) {
       const description =
-        'An idempotency key needs Grevy 1.6 or newer on every broker and gateway, so nothing was started. ' +
-        'Finish the upgrade, or start without a key.';
+        'This server does not support idempotency keys, so nothing was started. Use Grevy, or start without a key.';
       throw new GatewayError(name, 'FAILED_PRECONDITION', description, [], true);
     }
     this.#areKeysAccepted = true;

@@ -55,8 +55,8 @@ export const GREETING_BYTES = 64 * 1024;
 export const ROUNDS_UNTIL_CALLERS_COUNT = 3;
 
 /**
- * Applies to a cluster copy that version 1.5.0 has restored from a backup. Its brokers check that no contact point leads to the
- * original cluster, by listening there for heartbeats for this long. A broker that is still starting sends no heartbeats.
+ * Applies to a restored copy whose configuration has format 2. Its brokers check that no contact point leads to the original
+ * cluster, by listening there for heartbeats for this long. A broker that is still starting sends no heartbeats.
  */
 export const OLDER_COPY_LISTEN_MS = 5000;
 

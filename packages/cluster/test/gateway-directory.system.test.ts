@@ -32,7 +32,7 @@ test('given a gateway that is killed, then its server ends and its directory is 
   await expect.poll(() => readdirSync(parent)).toEqual([]);
 });
 
-test('a gateway removes abandoned directories, but not those of running gateways or older releases', async () => {
+test('a gateway removes abandoned directories, but not those of running gateways or those without a lock file', async () => {
   const running = await createGatewayDirectory(SYSTEM_RUNTIME, parent);
   for (const name of ['grevy-gateway-killed', 'grevy-gateway-older']) mkdirSync(join(parent, name));
   writeFileSync(join(parent, 'grevy-gateway-killed', 'owner.lock'), '');

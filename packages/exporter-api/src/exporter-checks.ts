@@ -153,7 +153,7 @@ export class ExporterChecks {
     throw this.#error(subject, `at most ${MAX_METADATA_BYTES} bytes long (MAX_METADATA_BYTES)`, bytes.length);
   }
 
-  /** Validates returned metadata. Strings and `ArrayBuffer`s are accepted, because releases up to 1.6 stored them correctly. */
+  /** Validates returned metadata. Strings and `ArrayBuffer`s are accepted too, because they can be stored without loss. */
   #returnedMetadata(callback: string, value: unknown): Uint8Array | undefined {
     if (value === undefined || value === null) return undefined;
     if (typeof value === 'string') return this.metadata(callback, Buffer.from(value));

@@ -8,7 +8,7 @@ import { GrpcError, StatusCode } from './grpc/status.js';
 
 /**
  * Throws a `GrpcError` if a connector asks a restored copy for jobs. Checking in the gateway also stops connectors that run
- * elsewhere or are of an older release.
+ * elsewhere.
  */
 export function refuseConnectorsOfCopy(worker: string, bus: Pick<Bus, 'topology'>): void {
   if (worker !== CONNECTOR_WORKER) return;

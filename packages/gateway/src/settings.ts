@@ -19,7 +19,7 @@ export interface LongPollingSettings {
    * new jobs.
    */
   readonly probeTimeoutMs: number;
-  /** This setting has no effect. It is accepted because Zeebe and earlier releases have it. */
+  /** This setting has no effect. It is accepted because Zeebe has it. */
   readonly minEmptyResponses: number;
 }
 

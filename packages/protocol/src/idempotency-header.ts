@@ -7,8 +7,8 @@ import { MAX_IDEMPOTENCY_KEY_LENGTH } from './limits.js';
 export const IDEMPOTENCY_HEADER = 'idempotency-key';
 
 /**
- * The gRPC trailer with which a gateway announces that it supports idempotency keys. It is sent with the `Topology` response. An
- * older gateway ignores the keys.
+ * The gRPC trailer with which a gateway announces that it supports idempotency keys. It is sent with the `Topology` response.
+ * Zeebe's gateway ignores the keys.
  */
 export const IDEMPOTENCY_TRAILER = 'grevy-idempotency-keys';
 

@@ -37,8 +37,8 @@ const ATTACHMENT = 1 << 5;
 const SENDER_PERMISSIONS = 1 << 6;
 /**
  * Marks a batch whose values may refer to an earlier text in the batch instead of repeating it (ADR 244). The flag is set in the
- * batch's first record, and only from feature level ENGINE_OF_8_10 on, because older versions cannot read such a batch.
- * This is the last free bit of the second byte. For more flags, write EXTENDED as that byte's record type too.
+ * batch's first record, and only from feature level ENGINE_OF_8_10 on. This is the last free bit of the second byte. For more
+ * flags, write EXTENDED as that byte's record type too.
  */
 const SHARES_TEXTS = 1 << 7;
 const EXTENDED_DETAILS = OPERATION_REFERENCE | SENT_BY_USER | SENT_BY_CLIENT;

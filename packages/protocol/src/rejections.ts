@@ -8,10 +8,7 @@ export const REJECTION_TYPES = {
   INVALID_STATE: { id: 3, grpcStatus: 'FAILED_PRECONDITION' },
   PROCESSING_ERROR: { id: 4, grpcStatus: 'INTERNAL' },
   EXCEEDED_BATCH_RECORD_SIZE: { id: 5, grpcStatus: 'UNKNOWN' },
-  /**
-   * The sender lacks a permission (spec 32 §4). Only commands that carry permissions can be rejected with this type. Older
-   * brokers that do not know the type never get such commands.
-   */
+  /** The sender lacks a permission (spec 32 §4). Only commands that carry permissions can be rejected with this type. */
   FORBIDDEN: { id: 7, grpcStatus: 'PERMISSION_DENIED' },
   /** The rejection type of a record that is not a rejection. */
   NULL_VAL: { id: 255, grpcStatus: 'UNKNOWN' },

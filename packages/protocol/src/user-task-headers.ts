@@ -80,7 +80,7 @@ function listOf(text: string): readonly string[] {
   try {
     return JSON.parse(text) as readonly string[];
   } catch {
-    // Jobs of an older release may hold names whose quotes and backslashes were not escaped.
+    // A stored job may hold names whose quotes and backslashes are not escaped.
     return text.slice(2, -2).split('","');
   }
 }

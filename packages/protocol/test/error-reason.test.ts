@@ -69,6 +69,6 @@ it.each([
     'Expected to execute command on partition 9, but either it does not exist, or the gateway is not yet aware of it',
   ],
   ['BROKER_WITHOUT_READ_MODEL', 'Broker 2 keeps no read model (setting grevy.readModel.enabled)'],
-])('reads %s as version 1.7 has worded it', (kind, message) => {
+])('reads %s in its released wording', (kind, message) => {
   expect(errorReasonOf(message)?.kind).toBe(kind);
 });

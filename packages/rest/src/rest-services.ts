@@ -69,7 +69,7 @@ export interface BrokerReport {
    * still downloading its state cannot send a report of its own.
    */
   readonly snapshotTransfers?: readonly { readonly nodeId: number; readonly transfer: TransferProgress }[];
-  /** The brokers whose heartbeats this broker receives. A single broker and releases before 2.0 omit them. */
+  /** The brokers whose heartbeats this broker receives. A single broker omits them. */
   readonly heardBrokerIds?: readonly number[] | undefined;
   readonly replicas: readonly {
     readonly partitionId: number;

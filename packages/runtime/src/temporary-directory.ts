@@ -59,7 +59,7 @@ async function createLock(directory: string): Promise<FileHandle> {
 
 /**
  * Removes a directory unless its owner still holds the lock.
- * @throws for a directory without a lock file, which may belong to a running process of an older release
+ * @throws for a directory without a lock file, which may belong to a running process on a file system without locks
  */
 async function removeIfAbandoned(path: string, { onAbandoned }: TemporaryDirectoryOptions): Promise<void> {
   const status = await lstat(path);

@@ -120,12 +120,6 @@ describe('the planner', () => {
         ['A second change', growing, { partitionCount: 4 }],
         ['Force without a removal replaces no change', growing, { isForced: true }],
         [
-          'A release without the configuration',
-          three,
-          {},
-          { differs: { 1: { configurationVersion: undefined } } },
-        ],
-        [
           'An unfinished upgrade',
           three,
           {},

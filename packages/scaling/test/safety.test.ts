@@ -20,7 +20,6 @@ const observed = (brokerId: number, change = {}) => ({
 it.each([
   [{}, 'safe'],
   [{ first: { featureLevel: LATEST_FEATURE_LEVEL - 1 } }, 'older release'],
-  [{ first: { configurationVersion: undefined } }, 'older release'],
   [{ first: { version: '2' } }, 'different versions'],
   [{ up: [0, 1, 2] }, 'needs all brokers'],
   [{ lastState: 'LEAVING' }, 'still being removed'],

@@ -4,7 +4,7 @@ import { ReadModelUnavailableError } from '@grevy/read-model';
 import { expect, test } from 'vitest';
 import { clusterReadModel } from '../src/cluster/cluster-read-model.js';
 
-/** The response of a broker of version 1.7. */
+/** The response of a broker without a read model. */
 const NO_READ_MODEL = 'keeps no read model (setting grevy.readModel.enabled)';
 
 test.each([

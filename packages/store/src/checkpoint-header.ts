@@ -1,8 +1,7 @@
 /**
- * The header of a checkpoint: its log position, and a summary of each table.
- * A table's digest is the sum of its entries' checksums. It detects a lost or stale entry, which the entry's own checksum cannot.
- * Index tables have a separate list. An older Grevy version ignores that list and omits it from its next checkpoint. A newer
- * version then sees from the missing list that the indexes are out of date.
+ * The header of a checkpoint: its log position, and a summary of each table. A table's digest is the sum of its entries'
+ * checksums. It detects a lost or stale entry, which the entry's own checksum cannot. Index tables have a separate list. If a
+ * stored header lacks that list, the indexes are out of date.
  */
 
 import { CheckpointCorruptionError, CheckpointFormatError } from './checkpoint-error.js';

@@ -42,7 +42,7 @@ export class WriteTransaction {
     }
   }
 
-  /** Deletes all index tables, including entries that an older version left behind and that the header does not list. */
+  /** Deletes all index tables, including stored entries that the header does not list. */
   dropIndexes(): void {
     for (const key of [...this.#environment.getKeys(INDEX_KEYS)]) this.#environment.removeSync(key);
     for (const table of this.#summaries.keys()) if (isIndexTable(table)) this.#summaries.delete(table);

@@ -15,7 +15,7 @@ export const commandLogEntry = object({
   /** The key of the entity that the command addressed, or null if the command had no key. */
   key: nullable(key),
   processInstanceKey: nullable(key),
-  /** The sender of the command, or null if an older version did not record the sender. */
+  /** The sender of the command, or null if the stored command names none. */
   sentBy: nullable(actor),
   /** The result is `PENDING` until the command has been processed. */
   result: typedAs<'PENDING' | 'DONE' | 'REJECTED'>(text),

@@ -92,7 +92,7 @@ export const variableChange = object({
   date,
   /** The position of the record that set the value. */
   position: int64,
-  /** The actor who set the value, or null if an older version did not record the actor. */
+  /** The actor who set the value, or null if the history names none. */
   changedBy: nullable(actor),
   /** The key of the job that set the value, or null if no job set it. */
   jobKey: nullable(key),

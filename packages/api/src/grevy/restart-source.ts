@@ -66,8 +66,8 @@ export interface SourceDetails {
   /** The log position of the instance's last migration. It is 0 if there was none, and null if the audit log does not have it. */
   readonly migratedAt: number | null;
   /**
-   * The progress of elements that were activated before this log position is unknown. A release before 1.7 restored them in a
-   * restart, and did not record their progress.
+   * The progress of elements that were activated before this log position is unknown. They come from a restart below feature
+   * level 12, which records no progress.
    */
   readonly unknownProgressBefore: number;
   /** The names of the variables that were written during a suspension that lasted until the cancellation; null if unknown. */
@@ -133,13 +133,13 @@ export interface CanceledElement {
   /** Whether a restart has created the element instance, so that its earlier life is in the history of another instance. */
   readonly isRestored: boolean;
   readonly variables: SourceVariables;
-  /** The element's timers. It is null if a release before 2.0 projected the cancellation. */
+  /** The element's timers. It is null if the history of the cancellation lacks them. */
   readonly timers: RestoredElement['timers'] | null;
   /** Whether an operator has given one of the element's timers another due date. */
   readonly wasRescheduled: boolean;
   /** The priority of the element's own job. */
   readonly jobPriority: number;
-  /** The sequence flow of each token that waited at a join. It is null if a release before 1.6 projected the cancellation. */
+  /** The sequence flow of each token that waited at a join. It is null if the history of the cancellation lacks these flows. */
   readonly sequenceFlowIds: readonly string[] | null;
   /** Whether the element was already terminating before the cancellation, or null if that is unknown. */
   readonly wasTerminating: boolean | null;

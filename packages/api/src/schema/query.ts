@@ -41,7 +41,7 @@ export type Filter =
 
 /**
  * A condition on a business value of a process instance. The operands are plain text, not JSON: `42` matches the number and the
- * string. It is a separate kind of filter so that an older broker fails on it, instead of ignoring the path.
+ * string.
  */
 export interface ValueFilter {
   readonly kind: 'value';

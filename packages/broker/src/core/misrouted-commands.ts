@@ -15,7 +15,7 @@ export function misrouted(engine: Engine, command: DueCommand): Failure | undefi
   if (owner !== partitionId) {
     const message =
       `Partition ${partitionId} has got a request that belongs to partition ${owner}. ` +
-      `The gateway does not know that partitions were added: upgrade it to the version of the brokers.`;
+      'The gateway does not know that partitions were added.';
     return { kind: 'failed', code: 'INTERNAL_ERROR', message };
   }
   // Job activations and job recoveries are allowed on a partition that is still being added: they are sent to all partitions, and

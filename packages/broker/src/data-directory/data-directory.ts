@@ -103,7 +103,7 @@ export class DataDirectory {
     return this.format.version >= CONVERTED_FORMAT;
   }
 
-  /** Records that the directory's data has moved into a cluster, so that single brokers and older releases refuse to open it. */
+  /** Records that the directory's data has moved into a cluster, so that a single broker refuses to open it. */
   async noteConverted(): Promise<void> {
     const format = { ...this.format, version: CONVERTED_FORMAT };
     await writeFormat(this.path, format);

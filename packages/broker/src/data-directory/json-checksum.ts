@@ -1,4 +1,4 @@
-/** A checksum inside a JSON object, because a flipped bit in a digit leaves valid JSON. Older releases ignore the field. */
+/** A checksum inside a JSON object, because a flipped bit in a digit leaves valid JSON. */
 import { crc32 } from '@grevy/log';
 
 export function withChecksum(content: object): object {
@@ -6,8 +6,8 @@ export function withChecksum(content: object): object {
 }
 
 /**
- * Whether a parsed object has a wrong checksum. An object without a checksum counts as correct, because older releases wrote
- * none.
+ * Whether a parsed object has a wrong checksum. An object without a checksum counts as correct, because the field is optional in
+ * the stored formats.
  */
 export function failsChecksum(parsed: unknown): boolean {
   if (typeof parsed !== 'object' || parsed === null || !('checksum' in parsed)) return false;

@@ -45,10 +45,7 @@ export interface StoredPosition {
    * with those records are on one broker's disk only, so the count is stored here, where all replicas see it.
    */
   readonly unresolvedRecords?: number;
-  /**
-   * The format in which records have been passed to the exporter. Releases before 1.5 do not write this field, and drop it when
-   * they store a position.
-   */
+  /** The format in which records have been passed to the exporter. A stored entry may lack this field. */
   readonly recordFormat?: RecordFormat;
   /**
    * A position that the exporter acknowledged although the log had not reached it yet. It is stored so that it is still rejected
@@ -56,10 +53,11 @@ export interface StoredPosition {
    */
   readonly rejectedPosition?: number;
   /**
-   * Set if a custom exporter's position was validated against the log before it was stored. Releases before 1.7 stored any value.
+   * Set if a custom exporter's position was validated against the log before it was stored. An entry without this mark may hold
+   * any value.
    */
   readonly isChecked?: true;
-  /** Set if a release before 1.7 has stored a value that is not a valid position. `position` is then -1. */
+  /** Set if the stored value is not a valid position. `position` is then -1. */
   readonly wasInvalid?: true;
 }
 

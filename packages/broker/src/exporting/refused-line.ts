@@ -25,7 +25,7 @@ export function recordOfRefusedLine(line: string): AnyRecord {
 }
 
 /**
- * Removes an incomplete record from the start of a line. Older releases could leave one there, by appending to a line that a
+ * Removes an incomplete record from the start of a line. A stored file has one there if a record was appended to a line that a
  * crash had cut off. That record is not lost, because it was exported again after the crash.
  */
 function withoutTornStart(line: string): string {

@@ -1,6 +1,6 @@
 /**
- * Finds the deployed definitions that still behave as under an older release (ADR 119), and logs one warning about them after the
- * start. Reading thousands of models takes long, so the scan runs in slices between the partition's turns.
+ * Finds the deployed definitions whose stored semantics ignore a part of their model (ADR 119), and logs one warning about them
+ * after the start. Reading thousands of models takes long, so the scan runs in slices between the partition's turns.
  */
 import { outdatedDefinitions, type EngineState, type OutdatedDefinition } from '@grevy/engine';
 import { DEFAULT_TENANT_ID, type Runtime, type Timer } from '@grevy/protocol';

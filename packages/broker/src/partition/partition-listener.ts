@@ -23,8 +23,7 @@ export interface CheckpointTaken {
 export interface PartitionListener {
   recovered(recovered: Recovered): void;
   /**
-   * Called if deployed process definitions still behave as under the older release that deployed them (ADR 119). Only partition 1
-   * reports this.
+   * Called if the stored semantics of process definitions ignore a part of their models (ADR 119). Only partition 1 reports this.
    */
   readonly outdatedDefinitionsFound?: (message: string) => void;
   /**

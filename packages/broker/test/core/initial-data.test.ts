@@ -52,7 +52,7 @@ it('takes the first initial data of a cluster whose last administrator was delet
   expect(users()).toEqual(['bob', 'cleo']);
 });
 
-it('does not let a gateway of an older version bring back a deleted entry, until a purge', () => {
+it('does not let a stored INITIALIZE command bring back a deleted entry, until a purge', () => {
   const { partition, start, upgrade, remove, users } = partitionOfOlderVersion();
   upgrade();
   start('APPLY', ['ann', 'bob']);

@@ -54,7 +54,7 @@ test.each([4, 0])('stops if the log lacks what follows %i, also after a restart'
   expect([target, isHealthy(exporting.status())]).toEqual([[...range(1, position), ...range(7, 12)], true]);
 });
 
-test('an exporter that reads its target stops at a gap although a leader of 1.7 has forgotten it', async () => {
+test('an exporter that reads its target stops at a gap although its stored position is missing', async () => {
   const { exporting, start } = await exportingToTarget();
   await exporting.stop();
   await exporting.positions.save(new Map());

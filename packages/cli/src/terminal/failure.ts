@@ -137,10 +137,3 @@ function unavailableText(description: string): string {
     'A gateway without TLS needs --insecure; a local one with TLS needs --insecure=false.'
   );
 }
-
-/** The server's response lacks something that the command needs, because the server is older than the previous release. */
-export class OldServerFailure extends CommandFailure {
-  constructor() {
-    super('This command needs a newer server. Upgrade the server, or use the command line of its version.');
-  }
-}

@@ -224,7 +224,7 @@ export class GrpcCall implements ResponseReceiver {
     this.#endCall = new GrpcCall(request, attempt, this.connection, {
       message: () => undefined,
       end: (error) => {
-        // A proxy may have passed the request to another gateway. Zeebe and older versions of Grevy do not have this call.
+        // A proxy may have passed the request to another gateway. Zeebe does not have this call.
         const isElsewhere = error instanceof GatewayError && error.code === 'NOT_FOUND';
         if (isElsewhere && attempts > 1) this.#requestEnd(id, attempts - 1);
         else if (error !== undefined) this.#reset();

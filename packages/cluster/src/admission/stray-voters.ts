@@ -35,8 +35,8 @@ export interface StrayVoterOptions {
 }
 
 /**
- * Checks for stray voters periodically, until `waiting.closed` aborts. Every member runs the check, because JetStream's leader
- * may run an older version.
+ * Checks for stray voters periodically, until `waiting.closed` aborts. Every active broker runs the check, because it must also
+ * run while JetStream has no leader.
  */
 export function removeStrayVoters(
   { system, configuration, nodeId }: StrayVoterOptions,

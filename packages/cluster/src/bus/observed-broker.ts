@@ -4,7 +4,7 @@ import type { ObservedBroker } from '@grevy/scaling';
 import type { NodeHeartbeat } from '../roles/node-heartbeat.js';
 
 export function observedBroker(heartbeat: NodeHeartbeat): ObservedBroker {
-  const { nodeId, version, featureLevel, configurationVersion, partitions } = heartbeat;
+  const { nodeId, version, featureLevel, configurationVersion = 0, partitions } = heartbeat;
   return {
     brokerId: nodeId,
     version,

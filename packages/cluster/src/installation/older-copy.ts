@@ -1,7 +1,7 @@
 /**
- * Protects a cluster from a copy of itself that version 1.5.0 has restored from a backup (ADR 76). Such a copy still has the
- * original's NATS route password, and could connect to the original. So each broker of the copy checks where its contact points
- * lead before it starts its `nats-server`.
+ * Protects a cluster from a restored copy of itself whose configuration has format 2, which lacks `isIsolated` (ADR 76). Such a
+ * copy has the original's NATS route password, and could connect to the original. So each broker of the copy checks where its
+ * contact points lead before it starts its `nats-server`.
  */
 import { randomBytes } from 'node:crypto';
 import type { Restore } from '@grevy/scaling';

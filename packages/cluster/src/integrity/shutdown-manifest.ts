@@ -66,8 +66,7 @@ async function fingerprintOf(path: string): Promise<number | string> {
 
 /**
  * Computes the manifest's checksum, which also covers the time of the `nats-server`'s last start. The manifest thus becomes
- * invalid when the server starts again. Normally the manifest is removed before a start, but Grevy 1.0.0 does not do that, and an
- * operator may roll back to that version.
+ * invalid when the server starts again, even if it was not removed before that start.
  */
 async function checksumOf(directory: string, text: string): Promise<string> {
   const pidFile = await stat(join(directory, 'server.pid')).catch(() => undefined);

@@ -33,7 +33,7 @@ export function streamDefinition(
     replicas: existingNats?.replicas ?? placement.brokerIds.length,
     hasFixedReplicas: existingNats?.replicas !== undefined,
     tag: areStreamsBesideBrokers(settings) ? placement.tag : undefined,
-    // The NATS stream for documents may always be created, because an older cluster does not have it yet.
+    // The NATS stream for documents may always be created, because the stored data of a cluster may lack it.
     mayCreate: kind === 'documents' || !hasEverMoved(partition),
   };
 }

@@ -79,12 +79,15 @@ export interface NodeHeartbeat extends AnnouncedCluster {
   readonly port: number;
   /**
    * Where other brokers reach this broker's `nats-server`. Without an advertised address, that is the port at the IP address from
-   * which it has connected. Releases before 2.0 omit this.
+   * which it has connected.
    */
   readonly route?: { readonly advertised: string | undefined; readonly port: number } | undefined;
   /** The broker's wall time when it sent the heartbeat. */
   readonly wallMs?: number;
-  /** The highest feature level that the broker can read. If it is absent, the broker reads only the initial level. */
+  /**
+   * The highest feature level that the broker can read. A broker that announces none is too old for this cluster
+   * (upgrade-window.ts).
+   */
   readonly featureLevel?: number;
   /** See `ObservedBroker.configurationVersion`. */
   readonly configurationVersion?: number | undefined;

@@ -20,8 +20,8 @@ export async function* readChunks(
     hash.update(piece);
     receivedBytes += piece.length;
   }
-  // Version 1.3 wrote smaller chunks during a restore. Their offsets cannot be computed, so such a snapshot is read from its
-  // first chunk.
+  // A stored snapshot that comes from a restore may have smaller chunks. Their offsets cannot be computed, so such a snapshot is
+  // read from its first chunk.
   const hasFullChunks = end.chunks === Math.ceil(end.byteLength / SNAPSHOT_CHUNK_BYTES);
   let next = hasFullChunks ? Math.floor(receivedBytes / SNAPSHOT_CHUNK_BYTES) : 0;
   let offset = next * SNAPSHOT_CHUNK_BYTES;

@@ -42,7 +42,7 @@ test('a broker that waits to be added is observed, but is not in the topology', 
 
   expect(listed()).toEqual([0]);
   expect(view.heartbeats.map(observedBroker)).toMatchObject([
-    { brokerId: 0, configurationVersion: undefined },
+    { brokerId: 0, configurationVersion: 0 },
     { brokerId: 2, configurationVersion: 1 },
   ]);
 });

@@ -53,7 +53,7 @@ const readContext = input.object({
 const readConversation = input.object({
   messages: input.list(readMessage),
   mcpServers: input.optional(input.list(readMcpServer)),
-  // Releases up to 1.7 stored the servers of a long conversation under this name.
+  // A stored long conversation may have its servers under this name.
   gateways: input.optional(input.list(readMcpServer), []),
 });
 

@@ -80,5 +80,5 @@ export class StatusReporter {
   }
 }
 
-/** The rejections that a retry will not fix, because the gateway is of an older release or a permission is missing. */
+/** The rejections that a retry will not fix, because the server does not take such reports, or a permission is missing. */
 const LASTING_REJECTIONS: readonly string[] = ['NOT_FOUND', 'PERMISSION_DENIED', 'INVALID_ARGUMENT'];

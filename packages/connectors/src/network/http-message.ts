@@ -40,8 +40,7 @@ export interface HttpRequest {
 /** An HTTP response. Error statuses such as 500 are responses too, and are not thrown. */
 export class HttpResponse {
   /**
-   * The delay that the server requests with `Retry-After`. The field is optional, because mocks that were written for 1.0 lack
-   * it.
+   * The delay that the server requests with `Retry-After`. The field is optional, so that a mock of a response need not have it.
    */
   readonly retryAfterMs?: number | undefined;
 

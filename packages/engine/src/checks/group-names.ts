@@ -1,4 +1,4 @@
-/** Checks whether partition 1 has groups that an older version stored without distributing their names (ADR 137). */
+/** Checks whether partition 1 has stored groups whose names have not been distributed (ADR 137). */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { unpublishedGroups } from '../commands/group-names/named-groups.js';
 import type { EngineState } from '../state/engine-state.js';

@@ -1,6 +1,6 @@
 /**
- * Finds definitions with features that an older release ignored when it deployed them, and that therefore stay ignored (ADR 119).
- * Only latest versions are reported, because deploying a file again replaces them.
+ * Finds definitions with features that their stored semantics ignore (ADR 119). Only latest versions are reported, because
+ * deploying a file again replaces them.
  */
 import { readDeployedBpmn } from '@grevy/bpmn';
 import { readDmn } from '@grevy/dmn';
@@ -22,8 +22,8 @@ export interface OutdatedDefinition {
 const VERSION_TAGS = ['version tags'];
 
 /**
- * Yields the latest version of each definition if an older release deployed it and ignored some of its features. Each step of the
- * generator parses at most one file, so that the caller can pause between steps. The state may change during a pause.
+ * Yields the latest version of each definition if its stored semantics ignore some of its features. Each step of the generator
+ * parses at most one file, so that the caller can pause between steps. The state may change during a pause.
  */
 export function* outdatedDefinitions(
   state: EngineState,
@@ -41,8 +41,7 @@ function latestKeys(versions: {
 
 function outdatedProcess(state: EngineState, key: Key): readonly OutdatedDefinition[] {
   const definition = state.processDefinitions.get(key)?.value;
-  // Only old releases ignored some features of a model, and they stored no deployment key. A definition that has this key is
-  // therefore not outdated.
+  // Only a definition that is stored without a deployment key can have semantics that ignore features of its model.
   if (definition?.deploymentKey !== NO_KEY) return [];
   const { bpmnProcessId: id, version, tenantId, resourceName, resource, semanticsLevel } = definition;
   const read = readDeployedBpmn({ name: resourceName, bytes: resource }, semanticsLevel);

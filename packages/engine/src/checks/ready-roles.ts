@@ -1,6 +1,6 @@
 /**
- * Checks on partition 1 whether ready roles (predefined sets of permissions) need an upgrade, because an older release granted
- * them with fewer permissions than they have in this one (ADR 205).
+ * Checks on partition 1 whether ready roles (predefined sets of permissions) need an upgrade, because they are stored with fewer
+ * permissions than their definitions have (ADR 205).
  */
 import { NO_KEY, VALUE_TYPES } from '@grevy/protocol';
 import { allAssignments } from '../commands/identity/ready-roles.js';

@@ -2,7 +2,7 @@
  * Which applier an event has, by value type, intent and record version (spec 03 §11).
  *
  * Invariants:
- *  1. An event is written with the newest version its intent has, unless its handler names one that older followers know.
+ *  1. An event is written with the newest version its intent has, unless its handler names another.
  *  2. An applier of a version is never changed once released: old logs must give the same state for ever.
  *  3. An event of a version that is not listed cannot be replayed; it fails loudly.
  */

@@ -14,8 +14,7 @@ const status = object((field) => ({
   /** The key of the last applied change. One partition makes all changes, so their keys ascend. */
   lastChangeKey: field.key(NO_KEY),
   /**
-   * Whether the table is still incomplete after an upgrade, because the groups that the older version had stored are still
-   * arriving in pages.
+   * Whether the table is still incomplete after an upgrade, because the stored groups of partition 1 are still arriving in pages.
    */
   isIncomplete: field.boolean(false),
 }));

@@ -13,8 +13,8 @@ import type { TableSet } from './table/table-set.js';
 const remembered = object(() => ({}));
 
 /**
- * The ID of a marker row, which shows that deletions of initial entries are being tracked. If the row is missing, an older
- * release may have deleted such entries without leaving a trace.
+ * The ID of a marker row, which shows that deletions of initial entries are being tracked. If the row is missing, such entries
+ * may have been deleted without a trace.
  */
 export const TRACKING_ID = 'TRACKING';
 

@@ -8,7 +8,7 @@ import { makeKey, MIN_SKIPPED_POSITIONS, type Key, type ValueType } from '@grevy
 
 interface StoredCounters {
   readonly recordCountersByValueType?: Partial<Record<ValueType, number>>;
-  /** The position of the last record that was numbered. Version 1.0.0 stores neither this field nor `floor`. */
+  /** The position of the last record that was numbered. Stored counters may lack both this field and `floor`. */
   readonly position?: number | undefined;
   readonly floor?: number;
 }

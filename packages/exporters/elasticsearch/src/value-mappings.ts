@@ -37,7 +37,7 @@ export function valueFields(format: RecordFormat, valueType: ValueType): IndexFi
   return new Map(derived.map(([path, kind]) => [path, of8_3.get(path) ?? kind]));
 }
 
-/** Returns the fields that are missing from indices which an earlier release created in the same format. */
+/** Returns the fields that existing indices of the same format may lack, because they belong to feature level 4 or later. */
 export function addedValueFields(format: RecordFormat, valueType: ValueType): IndexFields {
   const { fields }: AnyObjectSchema = valueTypeDescription(valueType).value;
   return new Map(

@@ -213,7 +213,7 @@ export class PeopleDirectory {
 
 /**
  * Returns a person's mapped claims, without any that contain an unverified e-mail address. Such a claim may have been stored
- * before the address was known to be unverified, or by version 1.3.
+ * before the address was known to be unverified, or without that check.
  */
 function trustedClaimsOf({ mappedClaims, email, emailStatus }: PersonValue): PersonValue['mappedClaims'] {
   if (emailStatus !== 'UNVERIFIED') return mappedClaims;

@@ -156,7 +156,7 @@ function lacksItsEvent({ element }: Step, found: ReturnType<typeof phaseOf>): bo
 
 /**
  * Whether it is unknown how far an element had progressed. This happens if the canceled instance was itself a restart of an
- * earlier instance, made by an older release that did not record progress. The element may already have done its work or run
+ * earlier instance, made below feature level 12, which records no progress. The element may already have done its work or run
  * listeners in that earlier instance.
  */
 function lacksItsProgress({ canceled, element, source }: Step, found: ReturnType<typeof phaseOf>): boolean {

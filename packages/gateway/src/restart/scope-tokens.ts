@@ -61,8 +61,8 @@ export class SourceRuns {
   }
 
   /**
-   * Returns the sequence flows on which tokens were waiting at the joins of a scope. Releases before 1.6 did not store these
-   * flows, so for their instances the result is derived from the flows that were taken.
+   * Returns the sequence flows on which tokens were waiting at the joins of a scope. If the history lacks these flows, the result
+   * is derived from the flows that were taken.
    * @returns undefined if the result cannot be derived unambiguously
    */
   waitingIn(canceled: CanceledElement, scope: ExecutableProcess | FlowNode): readonly string[] | undefined {

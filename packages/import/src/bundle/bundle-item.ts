@@ -49,7 +49,7 @@ export interface SourceSummary {
   readonly routingPartitionCount: number;
   /** The findings about the source as a whole, such as a day without records. */
   readonly findings: readonly Finding[];
-  /** The evidence of the source's completeness. It is undefined in an export, and in bundles written by Grevy 1.0.0. */
+  /** The evidence of the source's completeness. It is undefined in an export, and in bundles without an evidence file. */
   readonly evidence?: Evidence | undefined;
 }
 

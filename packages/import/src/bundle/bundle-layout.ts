@@ -32,5 +32,5 @@ export function forEachList<T>(valueOf: (name: ListName) => T): Record<ListName,
   return Object.fromEntries(LIST_NAMES.map((name) => [name, valueOf(name)])) as Record<ListName, T>;
 }
 
-/** The optional evidence file. Its checksum is the second line of the manifest's checksum file, which Grevy 1.0.0 ignores. */
+/** The optional evidence file. Its checksum is the second line of the manifest's checksum file. */
 export const EVIDENCE_FILE = 'evidence.json';

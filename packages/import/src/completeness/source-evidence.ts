@@ -43,8 +43,8 @@ const READS_ENGINE_STATE: Readonly<Record<SourceSummary['reader'], boolean>> = {
 
 export class SourceEvidence {
   /**
-   * Whether the import bundle says which of the source's data it has in full. Bundles that Grevy 1.0.0 built from exported
-   * records or REST searches do not say that.
+   * Whether the import bundle says which of the source's data it has in full. A bundle from exported records or REST searches
+   * does not say that if it has no evidence file.
    */
   readonly exists: boolean;
   readonly #valueTypes: ReadonlySet<string>;

@@ -42,7 +42,7 @@ export async function readImportState(server: ServerConnection): Promise<ImportS
     return stateOf(await server.json<ImportStatus>('GET', IMPORT_PATHS.status));
   } catch (error) {
     if (!(error instanceof ServerError) || error.status !== 404) throw error;
-    throw new ImportError('The server cannot import or export: it is not Grevy, or it is an older version.');
+    throw new ImportError('The server cannot import or export, because it is not Grevy.');
   }
 }
 

@@ -81,7 +81,7 @@ export function turnsOf(conversation: unknown): readonly Turn[] {
     }));
 }
 
-/** Returns the text of a message. A message that an earlier release stored may have only `text`. */
+/** Returns the text of a message. A stored message may have only `text`. */
 function textOfMessage({ text, content }: Data): string {
   return (
     textOf(text) ||

@@ -194,8 +194,8 @@ function needsToEnd(processId: string | undefined, reason: WaitState['reason']):
 function isInGroup({ elementId, reason }: WaitState, group: IncidentGroup): boolean {
   if (reason.kind !== 'INCIDENT' || group.elementId !== elementId || group.errorType !== reason.errorType)
     return false;
-  // Version 1.1.0 stored an incident's cause without the status code, so such a cause may differ from the result of `causeOf`.
-  // Equal error messages therefore count as a match too.
+  // The stored cause of an incident may lack the status code, and then differs from the result of `causeOf`. Equal error messages
+  // therefore count as a match too.
   return group.cause === causeOf(reason.errorMessage) || group.errorMessage === reason.errorMessage;
 }
 

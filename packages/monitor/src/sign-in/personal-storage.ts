@@ -84,8 +84,7 @@ export function noteSignedIn(name: string): void {
   if (hasLeft) return;
   const owner = localStorage.getItem(OWNER_KEY);
   if (owner !== null && owner !== name) removePersonalData();
-  // An older release may have saved views without recording their owner. The first person who signs in becomes the owner of these
-  // views.
+  // The browser may have saved views that name no owner. The first person who signs in becomes the owner of these views.
   if (localStorage.getItem(VIEWS_KEY) !== null) localStorage.setItem(OWNER_KEY, name);
   // Reload the page if a different user has signed in from another tab.
   if (username !== undefined && username !== name) reloadForNobody();

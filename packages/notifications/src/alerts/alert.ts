@@ -18,7 +18,7 @@ export interface Alert {
   readonly count: number;
   /** How often the alert has fired again because its count had grown. */
   readonly repetitions?: number;
-  /** The time at which the alert last fired. Version 1.1.0 did not store this field. */
+  /** The time at which the alert last fired. A stored alert may lack this field. */
   readonly firedMs?: number;
 }
 

@@ -26,7 +26,10 @@ type Entry = OutboxEntry<AlertEvent>;
 
 interface StoredAlerts extends FiringState {
   readonly outbox: readonly Entry[];
-  /** A second list of outbox entries. Only version 1.3 wrote this field; it is read so that those entries are not lost. */
+  /**
+   * A second list of outbox entries. This field is never written, but a stored state may have it, and its entries must not be
+   * lost.
+   */
   readonly outboxSince1_3?: readonly Entry[];
 }
 

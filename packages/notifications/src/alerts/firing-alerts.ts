@@ -22,7 +22,7 @@ type Scope = Pick<Alert, 'kind' | 'tenantId'>;
 interface QuotaUse extends Scope {
   readonly sinceMs: number;
   fired: number;
-  /** The number of alerts fired for each process and element, keyed by `placeKey`. Version 1.1.0 did not store this field. */
+  /** The number of alerts fired for each process and element, keyed by `placeKey`. A stored state may lack this field. */
   firedByPlace?: Record<string, number>;
   hasSummary: boolean;
 }

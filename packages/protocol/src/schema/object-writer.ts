@@ -98,8 +98,8 @@ export function objectWriter(fields: readonly NamedField[]): (writer: BatchWrite
       `if (${anyDiffersFrom(FIELDS_PER_MASK)}) { writeRest(writer, value); mask |= ${MASK_CONTINUES}; }`,
     );
   }
-  // The bit mask gets extra bytes for fields added after 1.0.0 only if one of them is set. A value that sets none of them keeps
-  // its original encoding.
+  // The bit mask gets extra bytes for fields of feature level 6 or later only if one of them is set. A value that sets none of
+  // them keeps its original encoding.
   const usualBytes = maskBytesOf(
     covered.filter(([, { since }]) => since.featureLevel < FEATURE_LEVELS.GREVY_1_1),
   );

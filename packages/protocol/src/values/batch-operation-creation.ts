@@ -64,10 +64,7 @@ export const batchOperationCreation = object((field) => ({
   /** Whether a migration also maps the elements that have the same ID in both definitions. */
   mapsEqualIds: field.boolean(false),
   resubscribedIds: field.identifiers(STORED_ONLY_SINCE_HARDENING),
-  /**
-   * The changes that an UPDATE_JOB operation makes to each job. This field can be written only once all brokers support it. Every
-   * UPDATE_JOB operation sets it, so no such operation reaches a broker that is too old.
-   */
+  /** The changes that an UPDATE_JOB operation makes to each job. Every UPDATE_JOB operation sets it. */
   jobChanges: field.object(jobChanges, NO_JOB_CHANGES, STORED_ONLY_SINCE_8_10),
   /** Whether a suspension or resumption also applies to called process instances. */
   includesCalledInstances: field.boolean(false, STORED_ONLY_SINCE_8_10),

@@ -20,7 +20,7 @@ export const form = object(
     tenantId: field.identifier(DEFAULT_TENANT_ID),
     /** The version tag; empty if the form has none (spec 30 §6.1). */
     versionTag: field.identifier('', SINCE_8_9),
-    /** The deployment that created this version; `NO_KEY` if an older release deployed it. */
+    /** The deployment that created this version; `NO_KEY` if the version is stored without one. */
     deploymentKey: field.key(NO_KEY, SINCE_8_9),
   }),
   { duplicate: 'false' },

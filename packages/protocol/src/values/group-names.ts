@@ -41,10 +41,10 @@ export const groupNamesIntents = {
   CHANGED: event(1),
   /** A newly added partition has received a copy of the group names. */
   CREATED: event(2),
-  /** Partition 1 distributes a page of the groups that an older version has stored. */
+  /** Partition 1 distributes a page of the stored groups whose names the other partitions lack. */
   PUBLISH: command(3),
   PUBLISHED: event(4),
-  /** A partition replaces group names with IDs in one page of the user tasks that an older version has created. */
+  /** A partition replaces group names with IDs in one page of the user tasks that are stored with names. */
   RESOLVE: command(5),
   RESOLVED: event(6),
   /**

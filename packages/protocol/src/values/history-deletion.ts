@@ -10,10 +10,7 @@ import { ERASED_MESSAGE_TYPES } from './batch-operation-chunk.js';
 export const historyDeletion = object((field) => ({
   /** Key of the process instance, the decision evaluation, the process definition or the decision requirements graph. */
   resourceKey: field.key(),
-  /**
-   * The kind of entity to delete. Older brokers cannot decode the value `DEFINITION`, so it is used only with the intents that
-   * delete definitions.
-   */
+  /** The kind of entity to delete. The value `DEFINITION` is used only with the intents that delete definitions. */
   resourceType: field.enumeration(['PROCESS_INSTANCE', 'DECISION_INSTANCE', 'DEFINITION']),
   /** The 1-based number of the decision within a decision evaluation; 0 for all of its decisions. */
   decisionNumber: field.int(0),

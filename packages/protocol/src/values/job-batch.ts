@@ -28,8 +28,8 @@ export const jobBatch = object((field) => ({
   /** Names of the variables to fetch; empty for all. */
   variables: field.identifiers(STORED_ONLY),
   /**
-   * Whether to fill `businessIds` and `rootProcessInstanceKeys`. They are optional because an older standalone gateway cannot
-   * read them.
+   * Whether to fill `businessIds` and `rootProcessInstanceKeys`. Gateways ask for them, but a stored command below feature level
+   * 4 does not.
    */
   fetchesBusinessIds: field.boolean(false, STORED_ONLY_SINCE_HARDENING),
   /**

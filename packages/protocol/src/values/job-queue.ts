@@ -24,7 +24,7 @@ export type QueriedPoll = Infer<typeof queriedPoll>;
 export const jobQueue = object((field) => ({
   tenantId: field.identifier(),
   jobType: field.identifier(),
-  /** This field is unused. Only release 1.1 set it. */
+  /** This field is unused, but stored records may have it. */
   maxPushes: field.int(0),
   /** Whether this is the first DISPATCH command that a newly elected leader has written for this job queue. */
   isFirstOfLeader: field.boolean(false),

@@ -22,7 +22,7 @@ export const process = object(
     semanticsLevel: field.int(1, STORED_ONLY_SINCE_8_9),
     /** The version tag; empty if the process has none (spec 30 §6.1). */
     versionTag: field.identifier('', SINCE_8_9),
-    /** The deployment that created this version; `NO_KEY` if an older release deployed it. */
+    /** The deployment that created this version; `NO_KEY` if the version is stored without one. */
     deploymentKey: field.key(NO_KEY, SINCE_8_9),
     /**
      * Whether elements with `zeebe:userTask` run as jobs even though the semantics level supports native user tasks (spec 31 §9).

@@ -4,7 +4,7 @@
  *     chunks/<key>-<time>-<random>-<number>    the content; the time is when its upload began
  *     expiries/<key>-<time>                    tells the sweep when to look at the entry
  *       …-<owner>-<bytes>-<upload time>       is appended if the document counts against a quota; its time may be `f`, for never
- *     expiries/<key>-c<instance>c<time>        says that the document was uploaded for a process instance; 1.0.0 ignores it
+ *     expiries/<key>-c<instance>c<time>        says that the document was uploaded for a process instance
  *     entries/<key>                            JSON: metadata, hash, and which chunks are the content
  *
  * The key is a hash of the document's id. A document exists exactly as long as its entry, which is written last and
@@ -43,9 +43,9 @@ export interface DocumentEntry {
    * instance belongs to one of these tenants.
    */
   readonly tenantIds?: readonly string[] | undefined;
-  /** The username or client ID of the uploader. Entries written before version 1.2 have none. */
+  /** The username or client ID of the uploader. A stored entry may lack it. */
   readonly uploadedBy?: string | undefined;
-  /** The checksum of the other fields. Entries written before version 1.1 have none. */
+  /** The checksum of the other fields. A stored entry may lack it. */
   readonly checksum?: string;
 }
 

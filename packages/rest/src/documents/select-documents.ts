@@ -97,7 +97,7 @@ function matches(entry: DocumentEntry, filter: DocumentSelection['filter']): boo
   if (uploadedBefore !== undefined && partsOfName(entry.uploadName).timeMs >= Date.parse(uploadedBefore))
     return false;
   if (name === undefined || name === entry.uploadedBy) return true;
-  // A document that was stored before version 1.2 has no `uploadedBy`. Its uploader is known only as the owner of the quota that
-  // the document was charged to.
+  // A stored document may lack `uploadedBy`. Its uploader is then known only as the owner of the quota that the document was
+  // charged to.
   return (['user', 'client'] as const).some((kind) => quotaOwnerOf({ kind, name }) === entry.charge?.owner);
 }

@@ -18,7 +18,7 @@ export interface Table {
   /** The permissions that the export needs. The caller must have one from each inner list, on at least one resource. */
   readonly needs: readonly (readonly [Permission, ...Permission[]])[];
   readonly columns: readonly string[];
-  /** The columns that follow the variables, so that the columns of earlier releases keep their positions. */
+  /** The columns that follow the variables, so that the positions of the other columns stay fixed. */
   readonly trailingColumns?: readonly string[];
   /** The prefix of each variable's column name in CSV. */
   readonly variablePrefix: string;

@@ -34,11 +34,11 @@ export interface Restore {
   readonly isCopy: boolean;
   /**
    * Set if the passwords between the NATS servers are derived from the restore's ID, which keeps the restored cluster from
-   * connecting to the original. It stays set when a restored copy is released for normal use. Restores made by 1.5.0 lack this
-   * field (ADR 76).
+   * connecting to the original. It stays set when a restored copy is released for normal use. A configuration below format 3
+   * lacks this field (ADR 76).
    */
   readonly isIsolated?: true;
-  /** The time of the restore in epoch milliseconds. Restores made by 1.5.0 lack this field. */
+  /** The time of the restore in epoch milliseconds. A configuration below format 3 lacks this field. */
   readonly restoredAt?: number;
 }
 

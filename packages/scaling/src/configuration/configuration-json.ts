@@ -4,12 +4,11 @@ import type { ClusterConfiguration } from './cluster-configuration.js';
 import { isCopy } from './queries.js';
 
 const FIRST_FORMAT = 1;
-/** The format of a restored copy. An older release must reject it, because it would run the copy as if it were production. */
+/** The format of a restored copy that is not isolated from the original cluster. */
 const FORMAT_OF_COPY = 2;
 /**
- * The format number of the configuration after a restore that is isolated from the original cluster. The new number makes older
- * releases refuse to start. They would ignore the isolation, keep using the original cluster's NATS route password, and so could
- * join that cluster.
+ * The format number of the configuration after a restore that is isolated from the original cluster by a NATS route password of
+ * its own.
  */
 const FORMAT_OF_ISOLATED = 3;
 

@@ -29,9 +29,9 @@ export interface ObservedBroker {
   readonly featureLevel: number;
   /**
    * The newest version of the cluster configuration that the broker's `nats-server` has applied (its server tags and its
-   * JetStream role). It is undefined if the broker runs an older release, which stores no cluster configuration.
+   * JetStream role).
    */
-  readonly configurationVersion: number | undefined;
+  readonly configurationVersion: number;
   /** The replicas that the broker has open, or is opening. */
   readonly replicas: readonly ObservedReplica[];
 }

@@ -31,7 +31,7 @@ export function problemOfCluster(
 
 function problemOfReleases(brokers: readonly ObservedBroker[]): string | undefined {
   const older = brokers
-    .filter((each) => each.configurationVersion === undefined || each.featureLevel < LATEST_FEATURE_LEVEL)
+    .filter((each) => each.featureLevel < LATEST_FEATURE_LEVEL)
     .map(({ brokerId }) => brokerId);
   if (older.length > 0) {
     return `${brokersAre(older)} running an older release. Finish the upgrade of all brokers, then repeat the request.`;

@@ -69,8 +69,8 @@ export async function restoreExporters(
 }
 
 /**
- * Copies the documents of a backup into the storage. A backup from an older release may contain a damaged document. That is
- * reported to `onDamage`, and the other documents are still restored.
+ * Copies the documents of a backup into the storage. A backup without checksums may contain a damaged document. That is reported
+ * to `onDamage`, and the other documents are still restored.
  */
 export async function copyDocuments(
   store: Pick<BackupStore, 'read'>,

@@ -41,7 +41,7 @@ export function expiredBackups(
 
 /**
  * Returns the older backups that must be kept if the newest backup has gaps in its history. That is the last backup known to have
- * no gaps. Any later backups by older releases are returned too, because they do not record gaps and so may be complete.
+ * no gaps. Any later backups whose manifests do not record gaps are returned too, because they may be complete.
  * @param complete the completed backups, the newest first
  */
 function lastWithCompleteHistory(complete: readonly StoredBackup[]): readonly StoredBackup[] {

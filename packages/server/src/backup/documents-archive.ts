@@ -116,7 +116,7 @@ function archived(folder: ObjectFolder, name: string, bytes: Uint8Array): Uint8A
 /**
  * Restores documents from a backup's archive into the storage, without overwriting existing objects. The archive is read to its
  * end, so that its checksum is verified.
- * @returns the IDs of documents that were already damaged when they were archived, which releases before 1.1 did not detect
+ * @returns the IDs of documents that were already damaged when they were archived, which a backup without checksums can have
  * @throws Error if the archive is damaged or cut off
  */
 export async function restoreDocuments(

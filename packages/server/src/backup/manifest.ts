@@ -28,17 +28,17 @@ export interface Manifest extends PartitionBackupInfo {
    */
   readonly readModel?: 'this-partition' | 'all-partitions';
   /**
-   * The periods of this partition's history that the backup lacks. Older releases and servers without a read model omit the
-   * field.
+   * The periods of this partition's history that the backup lacks. A stored manifest may lack the field, and that of a server
+   * without a read model always does.
    */
   readonly missingHistory?: readonly MissingHistory[];
-  /** The positions of the exporters, including those that were missing from the settings. Releases before 2.0 store none. */
+  /** The positions of the exporters, including those that were missing from the settings. A stored manifest may lack them. */
   readonly exporters?: readonly MissingExporter[];
   /** Whether this partition's backup has the documents of the built-in store. That can be true only for the first partition. */
   readonly hasDocuments?: true;
-  /** The SHA-256 of each object, by its name within the partition's backup. Releases before 1.1 store none. */
+  /** The SHA-256 of each object, by its name within the partition's backup. A stored manifest may lack them. */
   readonly checksums?: Readonly<Record<string, string>>;
-  /** The upload progress in bytes. Manifests from releases before 1.4 lack this field. */
+  /** The upload progress in bytes. A stored manifest may lack this field. */
   readonly progress?: BackupInfo['progress'];
   /** Whether this is a scheduled backup. Only the broker that started the backup sets the flag in its manifests. */
   readonly isScheduled?: true;

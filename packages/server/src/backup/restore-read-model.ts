@@ -1,4 +1,4 @@
-/** Puts the read models of a backup into a data directory. A backup of an older release has none. */
+/** Puts the read models of a backup into a data directory. A backup may have none. */
 import { createWriteStream, existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';

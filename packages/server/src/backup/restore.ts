@@ -129,8 +129,8 @@ async function fillDirectory(
   };
   // Another process may have finished a restore before this one got the lock.
   const isResumed = await refuseOtherData(options);
-  // Deleting the session secret signs out all users. The new restore ID already invalidates their sessions, but an older release
-  // ignores that ID, so the sessions would become valid again after a downgrade.
+  // The new restore ID invalidates all sessions, but it is no secret. The session secret is therefore deleted too, so that the
+  // secret of the former data cannot be used to forge a session.
   await rm(secretFileOf(dataDirectory), { force: true });
   const aside = isResumed ? undefined : await moveReadModelAside(dataDirectory);
   const progress = progressOf(options, manifests.length);

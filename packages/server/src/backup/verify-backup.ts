@@ -92,7 +92,7 @@ async function restoreForTrial(
   try {
     const file = await writeReadModel(readObject(meter, manifest, READ_MODEL_FILE), directory);
     verifyReadModel(file);
-    // Opening the file migrates a read model of an older release, so the migration is tested too.
+    // Opening the file migrates a read model with an older schema, so the migration is tested too.
     openDatabase(file).close();
   } catch (error) {
     throw new Error(

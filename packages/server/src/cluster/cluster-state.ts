@@ -36,7 +36,8 @@ export function reportsOfBrokers(
 }
 
 /**
- * Sends a request to all brokers. The result omits brokers that are down, hang, or run a version that does not know the request.
+ * Sends a request to all brokers. The result omits brokers that are down, hang, or run the previous release and do not know the
+ * request.
  */
 export async function askAllBrokers<Response>(
   requests: BrokerRequests,

@@ -15,7 +15,7 @@ export class CopyProblem {
     private readonly configuration: ConfigurationSource,
     private readonly clock: Pick<Runtime, 'now'>,
   ) {
-    // Version 1.5.0 did not store the time of a restore, so the current time is the fallback.
+    // A configuration of format 2 lacks the time of the restore, so the current time is the fallback.
     this.#sinceMs = configuration.current.restore?.restoredAt ?? clock.now();
   }
 

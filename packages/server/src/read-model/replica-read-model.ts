@@ -59,8 +59,8 @@ export class ReplicaReadModel {
   #started: StartedReadModel;
   #partition: PartitionPort | undefined;
   /**
-   * Whether the read model started from an empty file. Replaying the log then cannot restore the data that older releases wrote
-   * only to the read model and not to the log.
+   * Whether the read model started from an empty file. Replaying the log then cannot restore the data that a stored read model
+   * may have although its log lacks it.
    */
   #isNew: boolean;
   /**

@@ -81,8 +81,8 @@ function tableReader({ tables }: EngineState) {
   const evictIfFull = (): void => {
     if (tables.hotBytes < limitBytes) return;
     for (const _count of tables.evict());
-    // Eviction may leave much memory in use, for example for indexes loaded from an older release's checkpoint. Raise the limit
-    // above the remaining usage, or else eviction would run again after every entity.
+    // Eviction may leave much memory in use, for example for indexes that are built because the checkpoint lacks them. Raise the
+    // limit above the remaining usage, or else eviction would run again after every entity.
     limitBytes = tables.hotBytes + tables.budgetBytes / 2;
   };
   return <Stored, Entry>(

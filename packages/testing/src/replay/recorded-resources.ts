@@ -137,7 +137,7 @@ export class RecordedResources {
   #deploy(files: readonly RecordedFile[]): Deployment {
     return files.toSorted(byPosition).map((file) => {
       for (const id of file.ids) this.#latest.set(id, file);
-      // A model is converted to UTF-8, because a deployment rejects some encodings that older releases have stored.
+      // A model is converted to UTF-8, because a deployment rejects some encodings that a stored model may have.
       const isModel = !['FORM', 'RESOURCE'].includes(file.created.valueType);
       const resource = this.deployed.get(file) ?? {
         name: this.#freeName(file.name),

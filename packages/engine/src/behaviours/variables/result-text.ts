@@ -8,8 +8,8 @@ import { Failure } from '../../failure.js';
 export const VARIABLE_TEXTS = { writeString: jsonString, writeDouble: javaDoubleText };
 
 /**
- * Formats a date, time or duration as it is stored in a variable. For definitions that an earlier release deployed, the seconds
- * are still omitted if they are zero (ADR 119).
+ * Formats a date, time or duration as it is stored in a variable. For definitions that are stored without `keepsZeroSeconds`, the
+ * seconds are omitted if they are zero (ADR 119).
  */
 export function storedText(
   value: Temporal,

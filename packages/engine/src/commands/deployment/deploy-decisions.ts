@@ -86,7 +86,7 @@ export function findDuplicateDecisions(
   for (const { id, versionTag } of file.model.decisions) {
     const decision = latestDecision(state, id, tenantId);
     if (decision?.value.decisionRequirementsKey !== requirements.decisionRequirementsKey) return undefined;
-    // An older release has not stored the tag, so deploying the same file again creates a version that has it.
+    // A stored version may lack the tag of its file. Deploying the same file again then creates a version that has it.
     if (decision.value.versionTag !== versionTag) return undefined;
     decisions.push({ ...decision.value, duplicate: true });
   }

@@ -12,7 +12,7 @@ export function findDuplicateForm(
 ): FormMetadata | undefined {
   const latest = latestForm(processing.state, file.id, tenantId)?.value;
   if (latest === undefined || !isSameFile(file, latest.resourceName, latest.checksum)) return undefined;
-  // An older release has not stored the tag, so deploying the same file again creates a version that has it.
+  // A stored version may lack the tag of its file. Deploying the same file again then creates a version that has it.
   if (latest.versionTag !== file.versionTag) return undefined;
   const { resource: _, ...metadata } = latest;
   return { ...metadata, resourceName: file.resourceName, duplicate: true };

@@ -1,4 +1,4 @@
-/** Decides whether a new definition stores times as `08:15:00`; definitions of earlier releases store `08:15` (ADR 119). */
+/** Decides whether a new definition stores times as `08:15:00`; one without the flag stores `08:15` (ADR 119). */
 import type { BpmnResource, DmnResource } from './deployed-resource.js';
 
 /**

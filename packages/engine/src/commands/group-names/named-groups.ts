@@ -21,8 +21,8 @@ export function changedGroup(
   const groupId = groupIdIn(entity);
   if (groupId === undefined) return undefined;
   const knownName = state.groupNames.nameOf(groupId);
-  // Skip the change if an older version created the group, so that the other partitions do not know its name yet. The command
-  // GROUP_NAMES PUBLISH sends all such groups later.
+  // Skip the change if the group is stored, but the other partitions do not know its name yet. The command GROUP_NAMES PUBLISH
+  // sends all such groups later.
   if (entity.type === 'CONTAINER' && change !== 'CREATE' && knownName === undefined) return undefined;
   if (change === 'DELETE')
     return entity.type === 'CONTAINER' ? { key, groupId, name: '', isDeleted: true } : undefined;
@@ -31,8 +31,8 @@ export function changedGroup(
 }
 
 /**
- * Yields the groups whose names have not been distributed to the other partitions, because an older version created them. They
- * come in the order of the identity data.
+ * Yields the stored groups whose names have not been distributed to the other partitions. They come in the order of the identity
+ * data.
  */
 export function* unpublishedGroups(state: EngineState, lastKey: Key): Generator<NamedGroup> {
   const seen = new Set<string>();

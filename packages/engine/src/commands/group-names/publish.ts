@@ -1,4 +1,7 @@
-/** GROUP_NAMES PUBLISH: after an upgrade, partition 1 distributes the groups that an older version has stored, page by page (ADR 137). */
+/**
+ * GROUP_NAMES PUBLISH: after an upgrade, partition 1 distributes the stored groups whose names the other partitions lack, page by
+ * page (ADR 137).
+ */
 import { NO_KEY, VALUE_TYPES, type NamedGroup } from '@grevy/protocol';
 import { GROUP_NAMES_PAGE_BATCH_SHARE, GROUP_NAMES_PAGE_KEYS } from '../../limits.js';
 import type { CommandHandler } from '../handler.js';

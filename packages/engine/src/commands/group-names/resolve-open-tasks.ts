@@ -1,7 +1,6 @@
 /**
- * GROUP_NAMES RESOLVE: replaces group names with group IDs in the open user tasks that an older version has created. Each
- * partition does this once after an upgrade (ADR 137). No task listener runs, because each task is still offered to the same
- * people.
+ * GROUP_NAMES RESOLVE: replaces group names with group IDs in the open user tasks that are stored with names. Each partition does
+ * this once after an upgrade (ADR 137). No task listener runs, because each task is still offered to the same people.
  */
 import {
   isKey,

@@ -16,7 +16,7 @@ import type { EngineState } from '../../state/engine-state.js';
 import { initialIdOf, TRACKING_ID } from '../../state/initial-entries.js';
 import { formatChange, type Violation } from './rules.js';
 
-/** Whether an older version has deleted entries. It did not record which, so any missing entry may have been deleted. */
+/** Whether the state has deletions that were not recorded. If so, any missing entry may have been deleted. */
 export function hasUntrackedDeletions({ identities, initialEntries, purges }: EngineState): boolean {
   const { lastChangeKey, lastDeletionKey } = identities.summary;
   // A purge of all data also sets `lastDeletionKey`, so only deletions after the last purge count.
@@ -25,8 +25,8 @@ export function hasUntrackedDeletions({ identities, initialEntries, purges }: En
 }
 
 /**
- * Stores a marker that deletions of identity entries are recorded from now on. Without it, a deletion by this release would look
- * like an unrecorded deletion by an older release.
+ * Stores a marker that deletions of identity entries are recorded from now on. Without it, a recorded deletion would look like an
+ * unrecorded one.
  */
 export function trackDeletions(processing: Processing): void {
   rememberEntries(processing, []);

@@ -85,7 +85,7 @@ function retryFailedStep(
   if (instance?.state === 'ELEMENT_TERMINATING') {
     const terminating = contextOf(processing, ELEMENTS, instance.key, instance.value);
     // A terminating process has an incident if a `cancel` listener has failed. Any other terminating element can have an incident
-    // only if Grevy 1.0.0 or older raised it, because the termination was too large for one batch.
+    // only if it was raised below feature level 6, because the termination was too large for one batch.
     if (isProcess) continueAfterListener(terminating);
     else continueTermination(terminating);
     return;

@@ -1,4 +1,4 @@
-/** JOB CANCEL: not written any more, but logs of older versions may hold it (spec 13 §3.5). */
+/** JOB CANCEL: the engine never writes this command, but a stored log may hold it (spec 13 §3.5). */
 import type { CommandHandler } from '../handler.js';
 import { noSuchJob } from './job-precondition.js';
 

@@ -112,13 +112,13 @@ function changesIfKept(
   target: CatchEvent,
 ): readonly Difference[] | Violation | undefined {
   const event = catchEventsOf(source).find(({ id }) => id === subscription.eventId);
-  // Keep the subscription unchanged in two cases. Its event type may differ from the target's, which earlier releases allowed. Or
-  // the element may no longer wait for events, so that it would open no new subscription.
+  // Keep the subscription unchanged in two cases. Its event type may differ from the target's, which a stored instance can have
+  // after a migration. Or the element may no longer wait for events, so that it would open no new subscription.
   if (event?.eventType !== target.eventType || !waitsForEvents(migration, instance)) return [];
   const changes = eventDifferences(instance, context, subscription, { source: event, target });
   if (!migration.resubscribedIds.has(target.id)) return changes;
-  // A timer that the client asks to resubscribe is replaced even if no difference was found. A migration by an earlier release
-  // may have kept an outdated timer without recording that.
+  // A timer that the client asks to resubscribe is replaced even if no difference was found. A stored instance may have an
+  // outdated timer from a migration that has not recorded the difference.
   if (subscription.kind === 'timer') return undefined;
   if (changes.length === 0) return changes;
   if (changes.some(({ remedy }) => remedy === 'RESUBSCRIBE')) return undefined;

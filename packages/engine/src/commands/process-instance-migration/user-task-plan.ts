@@ -65,8 +65,8 @@ export function migrateUserTask(context: ElementContext, { task, replacesJob }: 
   const { processing } = context;
   if (!replacesJob) {
     const { userTaskKey, creationTimestamp } = task;
-    // A change of the task may still be waiting for a listener. Only version 2 of the MIGRATED event preserves such a change. In
-    // all other cases version 1 is written, because followers of an older release cannot read version 2.
+    // A change of the task may still be waiting for a listener. Only version 2 of the MIGRATED event preserves such a change.
+    // Version 1 stores a task that has no pending change.
     const version = processing.state.userTasks.native.getOrThrow(userTaskKey).state === 'CREATED' ? 1 : 2;
     processing.event(
       'USER_TASK',

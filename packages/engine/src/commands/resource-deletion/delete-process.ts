@@ -39,8 +39,8 @@ export function deleteProcess(
           definition,
         )
       : [];
-  // Start timers are cancelled even if this is not the latest version. In releases up to 1.0.0, a deletion created start timers
-  // on every partition, so an older version may still have some.
+  // Start timers are cancelled even if this is not the latest version. A deletion below feature level 6 leaves start timers on
+  // every partition, so an older version of the process may have some.
   cancelStartTimers(processing, processDefinitionKey);
   if (wasLatest) {
     closeStartEventSubscriptions(processing, [processDefinitionKey]);

@@ -1,7 +1,7 @@
 /**
  * Decides whether the PostgreSQL tables contain this partition's own history (ADR 239). It compares timestamps, because keys and
- * positions prove nothing: every installation generates the same ones. A server that Grevy 1.0.0 has restored from a backup also
- * reuses its earlier keys and positions.
+ * positions prove nothing: every installation generates the same ones. A server whose restore from a backup has skipped no
+ * positions also reuses its earlier keys and positions.
  */
 import { randomUUID } from 'node:crypto';
 import { type Key, keyFromText, keyToText, makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
