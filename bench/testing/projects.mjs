@@ -1,5 +1,6 @@
 // What the size of a project costs, in this version and in the last release: the CPU time of a unit test and of a save in
 // `grevy dev`, against those with one model, and whether `check` and `types` succeed. Each model has ELEMENTS flow nodes.
+// `saveClaims` uses copies of a realistic application instead, with calls, forms, decisions and a contract.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,6 +12,7 @@ import { selected, sizeOf } from '../harness/settings.mjs';
 import { round } from '../harness/statistics.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
 import { comparedBundles } from '../side-by-side/released.mjs';
+import { PROCESSES_PER_APPLICATION, saveClaimsFile, writeClaimsProject } from './claims-project.mjs';
 import { modelOf, withDev } from './dev-project.mjs';
 
 const ELEMENTS = sizeOf('ELEMENTS', 40);
@@ -23,10 +25,23 @@ const SAVES = sizeOf('SAVES', 5);
 const tasks = Array.from({ length: ELEMENTS - 2 }, (_, index) => `task${index}`);
 const save = (folder, id, version) => writeFileSync(join(folder, `${id}.bpmn`), modelOf(id, tasks, version));
 
-function projectOf(models) {
+const ORDERS = {
+  savedId: 'order0',
+  write: (folder, models) => {
+    for (let index = 0; index < models; index++) save(folder, `order${index}`, 1);
+  },
+  save: (folder, version) => save(folder, 'order0', version),
+};
+const CLAIMS = {
+  savedId: 'claim0',
+  write: (folder, models) => writeClaimsProject(folder, Math.ceil(models / PROCESSES_PER_APPLICATION)),
+  save: (folder, version) => saveClaimsFile(folder, 0, 'claim.bpmn', version),
+};
+
+function projectOf(models, kind = ORDERS) {
   const folder = temporaryDirectory();
   writeFileSync(join(folder, 'tsconfig.json'), '{}');
-  for (let index = 0; index < models; index++) save(folder, `order${index}`, 1);
+  kind.write(folder, models);
   return folder;
 }
 
@@ -46,13 +61,13 @@ async function testMs(bundle, folder) {
   return cpuMs() / TESTS;
 }
 
-function saveMs(bundle, folder) {
+function saveMs(bundle, folder, kind) {
   return withDev(bundle, folder, async ({ pid, printed }) => {
     let beforeMs;
     for (let count = 0; count < 2 * SAVES; count++) {
       if (count === SAVES) beforeMs = cpuMsOf(pid);
-      save(folder, 'order0', count + 2);
-      await printed(`Deployed process order0, version ${count + 2}.`);
+      kind.save(folder, count + 2);
+      await printed(`Deployed process ${kind.savedId}, version ${count + 2}.`);
       await printed('grevy-types.d.ts');
       await delay(100);
     }
@@ -60,9 +75,9 @@ function saveMs(bundle, folder) {
   });
 }
 
-async function againstOne(measure, bundle, models) {
-  const manyMs = await measure(bundle, projectOf(models));
-  const oneMs = await measure(bundle, projectOf(1));
+async function againstOne(measure, bundle, models, kind = ORDERS) {
+  const manyMs = await measure(bundle, projectOf(models, kind), kind);
+  const oneMs = await measure(bundle, projectOf(1, kind), kind);
   return { models, oneMs: round(oneMs), manyMs: round(manyMs), factor: round(manyMs / oneMs) };
 }
 
@@ -82,6 +97,7 @@ function outcomeOf(bundle, command) {
 const CASES = {
   unitTest: (bundle) => againstOne(testMs, bundle, TESTED_MODELS),
   save: (bundle) => againstOne(saveMs, bundle, SAVED_MODELS),
+  saveClaims: (bundle) => againstOne(saveMs, bundle, SAVED_MODELS, CLAIMS),
   check: (bundle) => outcomeOf(bundle, 'check'),
   types: (bundle) => outcomeOf(bundle, 'types'),
 };
