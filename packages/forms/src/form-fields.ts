@@ -63,7 +63,11 @@ export function propertyOf({ properties }: FormField, name: string): unknown {
 }
 
 export function propertiesOf(value: unknown): FormProperties | undefined {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? { ...value } : undefined;
+  return isProperties(value) ? value : undefined;
+}
+
+function isProperties(value: unknown): value is FormProperties {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** The scalar values among the static options of a field. */

@@ -106,7 +106,9 @@ export class ControlGraph {
   at(drawn: ProcessElement, stage: Stage): Point {
     const element = 'innerActivity' in drawn ? drawn.innerActivity : drawn;
     const points = this.#points.get(element) ?? new Map<Stage, Point>();
-    const point = points.get(stage) ?? newPoint(element, stage);
+    const known = points.get(stage);
+    if (known !== undefined) return known;
+    const point = newPoint(element, stage);
     this.#points.set(element, points.set(stage, point));
     return point;
   }

@@ -216,8 +216,8 @@ export abstract class DataFlow {
 
   /** Infers the type of an element's FEEL expression, with the variables as they are when the engine evaluates it. */
   evaluate(by: ElementData, text: ModelText, onRead?: (read: Read) => void): Operand {
-    return this.inference(onRead).expression(
-      text.feel ?? '',
+    return this.inference(onRead).modelText(
+      text,
       this.scopeOf(text, this.scopesOf(by), this.positionOfRead({ by, text })),
     );
   }
@@ -387,7 +387,7 @@ export abstract class DataFlow {
     };
     for (const [by, scopes] of this.#scopes) {
       const at = (scope: Scope, stage: Stage): Scope => this.scopeOfLinked(scope, this.positionOf(by, stage));
-      readOnce(by.form, at(scopes.result, 'result'), by);
+      if (by.form !== undefined) readOnce(by.form, at(scopes.result, 'result'), by);
       for (const text of by.texts) {
         if (text.name === 'decisionId') readOnce(decisions.get(text.text), at(scopes.local, 'active'), by);
         if (text.feel === undefined) continue;

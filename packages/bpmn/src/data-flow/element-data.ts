@@ -20,6 +20,7 @@ import { EXECUTED_EXTENSIONS, type ExecutedExtension } from '../warnings/execute
 import type { ExpectedResult } from '../warnings/failing-constants.js';
 import { entryOf, EXPRESSION_ATTRIBUTES, EXPRESSION_ELEMENTS } from '../warnings/ignored-parts.js';
 import type { FormVariables } from './form-variables.js';
+import type { WrittenText } from './syntax-tree.js';
 
 /** The property in which Camunda Modeler stores an element's example data, as a JSON object. */
 const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
@@ -27,13 +28,10 @@ const EXAMPLE_PROPERTY = 'camundaModeler:exampleOutputJson';
 const EVENTS_WITH_VARIABLES = ['MESSAGE', 'SIGNAL', 'ERROR', 'CONDITIONAL'];
 
 /** An attribute, or the content of an XML element, that is FEEL if it begins with `=`. */
-export interface ModelText {
+export interface ModelText extends WrittenText {
   readonly xml: XmlElement;
   /** The name of the attribute or of the XML element. */
   readonly name: string;
-  readonly text: string;
-  /** The FEEL expression without its leading `=`, or undefined for a static text. */
-  readonly feel: string | undefined;
   readonly expected: ExpectedResult;
 }
 

@@ -52,6 +52,7 @@ import {
   type Kind,
   type Shape,
 } from './shape.js';
+import { asFeel, syntaxTreeOf, type SyntaxTree, type WrittenText } from './syntax-tree.js';
 import { isOrderTest, partsOfTest, swallowedOperatorOf } from './unary-tests.js';
 
 /** The facts that the enclosing conditions establish for a part of an expression. */
@@ -86,7 +87,17 @@ export class Inference {
    */
   expression(text: string, scope: Scope): Operand {
     const read = this.source === 'form' ? readFormExpression : readExpression;
-    const tree = this.budget.spend(text.length / 4) ? read(text) : undefined;
+    return this.#parsed(text, () => read(text), scope);
+  }
+
+  /** Works like `expression` for a text of a process. A static text is read as if it were an expression. */
+  modelText(text: WrittenText, scope: Scope): Operand {
+    return this.#parsed(asFeel(text), () => syntaxTreeOf(text), scope);
+  }
+
+  /** Charges the parsing even if the tree is kept, so that the findings do not depend on earlier analyses. */
+  #parsed(text: string, parse: () => SyntaxTree, scope: Scope): Operand {
+    const tree = this.budget.spend(text.length / 4) ? parse() : undefined;
     return tree?.ok === true ? this.#operand(tree.node, scope) : { shape: UNKNOWN, name: undefined };
   }
 

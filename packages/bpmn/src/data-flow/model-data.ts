@@ -27,6 +27,9 @@ export interface ModelData {
   readonly budget: Budget;
 }
 
+/** `grevy dev` keeps the XML of a file while the file is unchanged, so its elements are indexed only once. */
+const DOCUMENTS = new WeakMap<XmlDocument, BpmnDocument>();
+
 export function readModelData(sources: readonly ModelSource[], contract?: Contract): ModelData {
   const budget = new Budget();
   const forms = sources.flatMap((source) =>
@@ -40,7 +43,8 @@ export function readModelData(sources: readonly ModelSource[], contract?: Contra
   );
   const models = sources.filter((source) => source.kind === 'bpmn');
   const elements = models.flatMap(({ file, xml, processes }) => {
-    const document = new BpmnDocument(xml);
+    const document = DOCUMENTS.get(xml) ?? new BpmnDocument(xml);
+    DOCUMENTS.set(xml, document);
     const embedded = new Map<string, FormVariables>();
     for (const each of document.processes
       .flatMap((process) => extensionsOf(process, 'userTaskForm'))

@@ -75,12 +75,12 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   const document =
     model.isOverBudget || model.resource?.kind === 'resource' ? undefined : documentOf(model.content);
   const cached = resultsOf(model.content);
-  const places = new ModelPlaces(document);
+  const places = document ? cached('places', () => new ModelPlaces(document)) : new ModelPlaces(undefined);
   for (const problem of model.problems) {
     yield { ...places.of(problem), kind: 'rejected', message: problemInPlainWords(problem.message) };
   }
   if (isFormFile(model.name) && model.resource !== undefined) {
-    for (const { text, ...place } of formWarnings(model.content)) {
+    for (const { text, ...place } of cached('form findings', () => [...formWarnings(model.content)])) {
       yield { ...place, kind: 'broken-form', message: `${text}.` };
     }
   }
@@ -102,7 +102,7 @@ function* findingsOf(model: ReadModel, targets: ReferenceTargets): Generator<Fin
   const references = model.resource?.kind === 'bpmn' ? model.resource.processes.flatMap(referencesOf) : [];
   // The engine does not read the form of a start event. A missing start form is therefore only reported as a missing reference,
   // and never as a rejected deployment.
-  const startForms = new Set(startFormReferences(document));
+  const startForms = cached('start forms', () => new Set(startFormReferences(document)));
   for (const reference of [...references, ...startForms]) {
     const message = targets.problemOf(reference);
     if (message === undefined) continue;

@@ -6,6 +6,7 @@ import type { ElementData, ModelText } from '../element-data.js';
 import { Inference } from '../inference.js';
 import type { Read } from '../scope.js';
 import { kindOf, type Shape } from '../shape.js';
+import { syntaxTreeOf } from '../syntax-tree.js';
 import type { Mistake } from './mistake.js';
 
 /**
@@ -66,13 +67,13 @@ function looksLikeFeel(
   readNames: ReadonlySet<string>,
 ): boolean {
   const feel = text.text.trim();
-  if (!flow.models.budget.spend(feel.length / 4) || !readExpression(feel).ok) return false;
+  if (!flow.models.budget.spend(feel.length / 4) || !syntaxTreeOf(text).ok) return false;
   if (callsBuiltIn(feel)) return true;
   const isAssignment = text.xml.localName === 'assignmentDefinition';
   if (!PLAIN_NAME.test(feel) && (isAssignment ? /["[]/ : /"\s*\+|\+\s*"/).test(feel)) return true;
   const reads: Read[] = [];
   const inference = new Inference(flow.models.budget, (read) => reads.push(read));
-  const { shape, name } = inference.expression(feel, flow.scopeOf(text, flow.scopesOf(by)));
+  const { shape, name } = inference.modelText(text, flow.scopeOf(text, flow.scopesOf(by)));
   const isKnown = (read: Read): boolean =>
     read.kind === 'variable'
       ? read.found !== undefined

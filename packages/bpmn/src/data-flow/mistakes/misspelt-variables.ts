@@ -45,13 +45,13 @@ class Finder {
   readonly #readByElements = new Set<Field | undefined>();
   readonly #namesByText = new Map<Write['source'], Set<string>>();
   readonly #locals: ReadonlyMap<string, readonly Local[]>;
-  readonly #behindUnknownWriters: ReadonlySet<ProcessElement>;
+  #behindUnknownWriters: ReadonlySet<ProcessElement> | undefined;
   /** For each output of a called decision, the path by which it is read through the result variable. */
   readonly #decisionOutputs = new Map<string, string>();
 
   constructor(
     private readonly flow: DataFlow,
-    members: readonly ElementData[],
+    private readonly members: readonly ElementData[],
     reads: readonly PlacedRead[],
   ) {
     for (const { read, text, place } of reads) {
@@ -65,6 +65,7 @@ class Finder {
     }
     const locals = members.flatMap((data) => {
       const { outer, loop, local, result } = flow.scopesOf(data);
+      if (result === outer) return [];
       return [...new Set([outer, loop, local, result])].slice(1).flatMap((scope) =>
         [...scope.fields].map(([name, variable]) => ({
           name,
@@ -75,7 +76,6 @@ class Finder {
     });
     const written = locals.filter(({ name, variable }) => !this.#isComputedFrom(variable, name));
     this.#locals = Map.groupBy(written, ({ name }) => name);
-    this.#behindUnknownWriters = behindUnknownWriters(members);
     for (const { kind, variable, source } of members.flatMap(({ assignments }) => assignments)) {
       const result = kind === 'decision' ? flow.models.decisions.get(source.text)?.shape.object : undefined;
       if (result === undefined || !flow.models.budget.spend(result.fields.size)) continue;
@@ -107,7 +107,7 @@ class Finder {
       return undefined;
     // Nothing is reported for a form's field if a client or a worker may have written the variable earlier, because the field may
     // only display that value.
-    if (owner.form !== undefined && this.#behindUnknownWriters.has(owner.element)) return undefined;
+    if (owner.form !== undefined && this.#isBehindUnknownWriter(owner)) return undefined;
     return `The variable '${name}' is not visible here: '${owner.element.id}' writes it, but has output mappings, and none of them passes it on.`;
   }
 
@@ -239,7 +239,11 @@ class Finder {
 
   #knowsAllWriters(placed: PlacedRead): boolean {
     if (placed.by === undefined) return false;
-    return !this.#behindUnknownWriters.has(placed.by.element) && !isMappingOfUnknownResult(placed);
+    return !this.#isBehindUnknownWriter(placed.by) && !isMappingOfUnknownResult(placed);
+  }
+
+  #isBehindUnknownWriter({ element }: ElementData): boolean {
+    return (this.#behindUnknownWriters ??= behindUnknownWriters(this.members)).has(element);
   }
 }
 

@@ -6,9 +6,12 @@ import { throwsEvent, type ElementData } from '../element-data.js';
 import type { Mistake } from './mistake.js';
 import { similarNames } from './similar-names.js';
 
+const TYPES = ['error', 'escalation', 'message', 'signal'];
+
 export function* uncaughtEvents(elements: readonly ElementData[]): Generator<Mistake> {
-  for (const type of ['error', 'escalation', 'message', 'signal']) {
-    const uses = elements.flatMap(({ file, xml, texts }) =>
+  const withEvents = elements.filter(({ texts }) => texts.some(({ xml }) => TYPES.includes(xml.localName)));
+  for (const type of TYPES) {
+    const uses = withEvents.flatMap(({ file, xml, texts }) =>
       texts
         .filter((text) => text.xml.localName === type && text.feel === undefined)
         .map(({ text: name }) => ({

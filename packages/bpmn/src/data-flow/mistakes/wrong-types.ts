@@ -34,7 +34,7 @@ export function* wrongTypes(flow: DataFlow): Generator<Mistake> {
       if (text.feel === undefined || accepted.length === 0 || isMappingOfUnknownResult({ by, text }))
         continue;
       const scope = flow.scopeOf(text, flow.scopesOf(by));
-      const { shape, name } = new Inference(flow.models.budget).expression(text.feel, scope);
+      const { shape, name } = new Inference(flow.models.budget).modelText(text, scope);
       // A variable stores a date or a duration as a string.
       const kind = kindOf(shape) === 'temporal' ? 'string' : kindOf(shape);
       if (name === undefined || kind === 'unknown' || accepted.includes(kind)) continue;

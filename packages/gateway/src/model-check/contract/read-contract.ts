@@ -1,5 +1,6 @@
 /** Finds and reads the contract of a set of models (docs/reference/contract.md). */
 import { similarNames, type Contract, type JobContract } from '@grevy/bpmn/data-flow';
+import { resultsOf } from '@grevy/protocol/file-cache';
 import { messageOf } from '@grevy/protocol/message-of';
 import { decodeText } from '@grevy/protocol/text';
 import { readdir, readFile, stat } from 'node:fs/promises';
@@ -60,7 +61,8 @@ export async function readContractFile(file: string): Promise<ReadContract> {
   try {
     if ((await stat(file)).size > MAX_CONTRACT_BYTES)
       return unreadable(file, `it has more than ${MAX_CONTRACT_BYTES} bytes`);
-    return await parseContract(file, decodeText(await readFile(file)));
+    const content = await readFile(file);
+    return await resultsOf(content)(`contract ${file}`, () => parseContract(file, decodeText(content)));
   } catch (error) {
     return unreadable(file, messageOf(error));
   }
