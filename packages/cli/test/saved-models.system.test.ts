@@ -14,12 +14,15 @@ import { formatDeclarations } from '../src/types/declarations.js';
 
 type Project = Readonly<Record<string, string>>;
 
-const SEEDS = [1, 2, 3, 4, 5, 6];
-const SAVES = 15;
+const SEEDS = [1, 2, 3, 4];
+const KINDS = [/\.bpmn$/, /\.dmn$/, /\.form$/, /^contract\./];
 const FOLDER = new URL('../../../bench/company/claims/', import.meta.url);
-const CLAIMS: Project = Object.fromEntries(
-  readdirSync(FOLDER).map((name) => [name, readFileSync(new URL(name, FOLDER), 'utf8')]),
-);
+const textOf = (name: string) => readFileSync(new URL(name, FOLDER), 'utf8');
+const CLAIMS: Project = {
+  ...Object.fromEntries(readdirSync(FOLDER).map((name) => [name, textOf(name)])),
+  // An unused entry gives the contract a finding of its own.
+  'contract.yaml': `${textOf('contract.yaml')}signals:\n  unused: {}\n`,
+};
 /** Matches the names of variables, and the references between files. */
 const NAME =
   /(?<=(?:source="=|target="|(?:form|process|decision)Id="|type="|"key": "|required: \[|<text>))\w{3,}/g;
@@ -36,22 +39,28 @@ function statesOf(seed: number): readonly Project[] {
   };
   const renamed = (name: string, save: number) =>
     name.startsWith('contract.')
-      ? pick(['contract.yaml', 'contract.yml'])
+      ? `contract.${name.endsWith('.yml') ? 'yaml' : 'yml'}`
       : `${pick(['a', 'z', 'more/m'])}${save}${extname(name)}`;
   const changes: ((project: Project, name: string, save: number) => Project)[] = [
     misspell,
-    (project) => misspell(project, pick(Object.keys(project).filter((name) => /bpmn$|ml$/.test(name)))),
     (project, name) => ({ ...project, [name]: `\n${project[name]}` }),
     (project, name, save) => ({ ...without(project, name), [renamed(name, save)]: project[name] }),
     without,
-    (project) => {
-      const name = pick(Object.keys(CLAIMS));
-      return { ...project, [name]: CLAIMS[name] };
-    },
   ];
-  const states = [seed % 2 === 0 ? CLAIMS : without(CLAIMS, 'contract.yaml')];
-  for (let save = 0; save < SAVES; save++)
-    states.push(pick(changes)(states[save], pick(Object.keys(states[save])), save));
+  // Each change meets each kind of file, in random order.
+  const saves = changes
+    .flatMap((change) => KINDS.map((kind) => ({ change, kind, rank: random() })))
+    .sort((a, b) => a.rank - b.rank);
+  const states = [CLAIMS];
+  for (const { change, kind } of saves) {
+    const namesIn = (project: Project) => Object.keys(project).filter((name) => kind.test(name));
+    const last = states[states.length - 1];
+    // If the last file of a kind was deleted, it is added again.
+    const added = namesIn(last).length > 0 ? [] : namesIn(CLAIMS).map((name) => [name, CLAIMS[name]]);
+    const project = { ...last, ...Object.fromEntries(added) };
+    if (added.length > 0) states.push(project);
+    states.push(change(project, pick(namesIn(project)), states.length));
+  }
   return states;
 }
 
