@@ -2,6 +2,7 @@
 import { FULL_ACCESS, keyToText } from '../../packages/protocol/dist/index.js';
 import { countItems } from '../../packages/read-model/dist/index.js';
 import { MAX_COUNTED_ROWS } from '../../packages/read-model/dist/limits.js';
+import { customerIdOf, DOCUMENT_OFFSET } from './start-variables.mjs';
 import { definitionKey, instanceKey, TENANTS, timesOf, versionsOfFirst } from './write-history.mjs';
 
 const is = (field, value) => ({ kind: 'field', field, comparison: { operator: '$eq', value } });
@@ -129,6 +130,16 @@ export function questionsAbout(file, size) {
     'values: a wildcard at the beginning': newest(value('orderId', '$like', '*r-4711')),
     'values: a wildcard at the beginning of a value alone': newest(value(undefined, '$like', '*r-4711')),
     'values: a value at any depth': newest({ ...value(undefined, '$in', ['customer-12']), isDeep: true }),
+    'values: a random ID': (readModel, round) =>
+      newest(value('customerId', '$in', [customerIdOf(round * 997)]))(readModel),
+    'values: a random ID alone': (readModel, round) =>
+      newest(value(undefined, '$in', [customerIdOf(round * 997)]))(readModel),
+    'values: the beginning of a random ID': (readModel, round) =>
+      newest(value('customerId', '$like', `${customerIdOf(round).slice(0, 4)}*`))(readModel),
+    'values: a value that a fifth has': newest(value('country', '$in', ['CH'])),
+    'values: a value that a fifth has, alone': newest(value(undefined, '$in', ['CH'])),
+    'values: a frequent value of running instances': newest(active, value('country', '$in', ['CH'])),
+    'values: wildcards at both ends': newest(value('email', '$like', '*grevy*')),
     'values: a tag that many have': newest(is('tags', 'region-7')),
     'values: a tag that none has': newest(is('tags', 'phone')),
     'values: a tag alone': newest(value(undefined, '$in', ['region-7'])),
@@ -152,6 +163,9 @@ export function questionsAbout(file, size) {
         [variable('orderId', '$like', `"order-${round + 10}*`)],
         newestFirst,
       )(readModel),
+    'instances by a frequent value of a variable': newest(variable('country', '$eq', '"CH"')),
+    'instances by a frequent beginning of a variable': newest(variable('orderId', '$like', '"order-1*')),
+    'instances by a part of a variable': newest(variable('email', '$like', '*grevy*')),
     'instances at an element': list('process-instances', [
       is('elementId', 'task'),
       is('elementInstanceState', 'ACTIVE'),
@@ -203,6 +217,17 @@ export function questionsAbout(file, size) {
     'element instances of an element': list('element-instances', [is('elementId', 'task'), smallProcess]),
     'variables with a value': (readModel, round) =>
       list('variables', [is('value', `"order-${round * 997}"`)])(readModel),
+    'variables: the first page': list('variables', []),
+    'variables: page 100': list('variables', [], [], { from: 5_000 }),
+    'variables: the next page': next('variables', [], []),
+    'variables with a frequent name': list('variables', [is('name', 'country')]),
+    'variables with a frequent name and value': list('variables', [is('name', 'country'), is('value', '"CH"')]),
+    'variables with a name and a random ID': (readModel, round) =>
+      list('variables', [is('name', 'customerId'), is('value', `"${customerIdOf(round * 997)}"`)])(readModel),
+    'variables with a name and a part of a value': list('variables', [
+      is('name', 'email'),
+      compared('value', '$like', '*grevy*'),
+    ]),
     'variables of a scope': ofInstance((key) => list('variables', [is('scopeKey', key)])),
     'variables of an instance': ofInstance((key) => list('variables', [is('processInstanceKey', key)])),
     'message subscriptions': list('message-subscriptions', []),
@@ -271,7 +296,7 @@ export function questionsAbout(file, size) {
     'batch operations': list('batch-operations', [], descending('startDate')),
     'an instance': ofInstance((key) => (readModel) => readModel.find('process-instances', key)),
     'what a key belongs to': (readModel, round) =>
-      readModel.ask('look-up', { key: keyToText(keyOf(round) + 5) }),
+      readModel.ask('look-up', { key: keyToText(keyOf(round) + DOCUMENT_OFFSET) }),
     'why an instance waits': ofInstance((key) => ask('waiting-reasons', { processInstanceKey: key })),
     'steps of an instance': ofInstance((key) => ask('instance-steps', { processInstanceKey: key })),
     'an instance in the past': ofInstance((key) =>

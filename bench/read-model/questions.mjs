@@ -2,18 +2,24 @@
 // answers in a server. `cpuMs` is the mean processor time of an answer, which is steady on a busy machine. INSTANCES sets how
 // many are finished; a hundredth of them runs. HISTORY names a directory that is kept. ROUNDS says how often a query runs at most.
 // Searches by words have a read model of their own, with as many running claims as CLAIMS says.
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+// PRODUCT names a released commit that answers instead of this version. It gets a copy of the history with a row for each variable.
+import { copyFileSync, existsSync, mkdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { publicReadModel, startReadModel } from '../../packages/read-model/dist/index.js';
 import { SYSTEM_RUNTIME } from '../../packages/runtime/dist/index.js';
 import { cpuTimer } from '../harness/cpu-time.mjs';
 import { print } from '../harness/result.mjs';
 import { selected, sizeOf } from '../harness/settings.mjs';
 import { median, percentile, round } from '../harness/statistics.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
+import { buildReleased } from '../side-by-side/released.mjs';
 import { questionsAbout } from './asked.mjs';
 import { QUESTIONS_ABOUT_CLAIMS, writeClaims } from './claims.mjs';
+import { rewriteAsRows } from './start-variables.mjs';
 import { writeHistory } from './write-history.mjs';
+
+const { PRODUCT } = process.env;
+const product = PRODUCT === undefined ? '../..' : buildReleased(PRODUCT);
+const { publicReadModel, startReadModel } = await import(`${product}/packages/read-model/dist/index.js`);
 
 const finished = sizeOf('INSTANCES', 10_000_000);
 const size = {
@@ -22,6 +28,7 @@ const size = {
   definitions: Math.min(5_000, Math.ceil(finished / 10)),
   elementsOfLargest: Math.min(20_000, finished),
   callDepth: 50,
+  hasOrders: true,
 };
 const claims = sizeOf('CLAIMS', size.running);
 const ROUNDS = sizeOf('ROUNDS', 40);
@@ -67,7 +74,14 @@ async function askAll(file, questions) {
   await close();
 }
 
-const file = written(root, (path) => writeHistory(path, size));
+const withDocuments = written(root, (path) => writeHistory(path, size));
+const file =
+  PRODUCT === undefined
+    ? withDocuments
+    : written(join(root, 'rows'), (path) => {
+        copyFileSync(withDocuments, path);
+        rewriteAsRows(path);
+      });
 const questions = selected(Object.entries({ ...questionsAbout(file, size), ...QUESTIONS_ABOUT_CLAIMS }));
 const isAboutClaims = ([name]) => name in QUESTIONS_ABOUT_CLAIMS;
 await askAll(

@@ -5,12 +5,13 @@
 // some wait for a message or a timer besides their task. At the end there are an instance with very many elements and a chain
 // of calls. One process in five belongs to another tenant, and one alone
 // to a third. Every instance has a text and a number as variables, and a message; every second one has a business id, every
-// fourth one tags, and every tenth one an object.
+// fourth one tags, and every tenth one an object. With `hasOrders`, the text and the number are two of thirteen variables of its start.
 import { deflateRawSync } from 'node:zlib';
 import { BPMN_ELEMENT_TYPES, ERROR_TYPES, makeKey } from '../../packages/protocol/dist/index.js';
 import { openDatabase, openForReading } from '../../packages/read-model/dist/storage/open-database.js';
 import { HOURLY_COUNT_ROWS } from '../../packages/read-model/dist/storage/hourly-count-rows.js';
 import { definitionXml } from './definition-xml.mjs';
+import { writeDocuments } from './start-variables.mjs';
 
 const DAY_MS = 86_400_000;
 /** From the first start to the last one: less than finished instances are kept. */
@@ -21,7 +22,7 @@ export const JOB_TYPES = 50;
 /** A server that goes on with this history makes keys below. */
 const FIRST_DEFINITION = makeKey(1, 500_000_000);
 const FIRST_INSTANCE = makeKey(1, 501_000_000);
-const KEYS_PER_INSTANCE = 8;
+const KEYS_PER_INSTANCE = 24;
 const RECORDS_PER_INSTANCE = 35;
 
 const typeOf = (name) => BPMN_ELEMENT_TYPES.indexOf(name);
@@ -42,7 +43,7 @@ export function timesOf(file) {
 
 /**
  * Finished instances have the numbers from 0, running ones follow, then the large one, then the calls from the root down.
- * @param size `{ finished, running, definitions, elementsOfLargest, callDepth }`
+ * @param size `{ finished, running, definitions, elementsOfLargest, callDepth, hasOrders }`
  */
 export function writeHistory(file, size) {
   const database = openDatabase(file);
@@ -57,6 +58,7 @@ export function writeHistory(file, size) {
   writeDefinitions(database, size);
   writeInstances(database, size);
   for (const { sql } of indexes) database.exec(sql);
+  if (size.hasOrders) writeDocuments(database);
   writeCounters(database);
   database.exec('PRAGMA journal_mode = WAL');
   database.close();
@@ -111,7 +113,7 @@ function writeDefinitions(database, size) {
 }
 
 function writeInstances(database, size) {
-  const { finished, running, definitions, elementsOfLargest, callDepth } = size;
+  const { finished, running, definitions, elementsOfLargest, callDepth, hasOrders = false } = size;
   const versions = versionsOfFirst(size);
   const largest = finished + running;
   const firstCall = largest + 1;
@@ -175,10 +177,10 @@ function writeInstances(database, size) {
       FROM instance WHERE hasIncident OR hadIncident;
     INSERT INTO actors (id, kind, name) VALUES (1, 2, ''), (2, 1, 'mia'), (3, 0, '');
     INSERT INTO variables (key, instance, name, value, isTruncated, changedMs, since, actor)
-      SELECT key + 5, key, 1, '"order-' || n || '"', 0, startedMs, since + 1, 1 FROM instance;
+      SELECT key + 5, key, 1, '"order-' || n || '"', 0, startedMs, since + 1, 1 FROM instance WHERE NOT ${hasOrders};
     INSERT OR IGNORE INTO names (id, name) VALUES (1000001, 'total'), (1000002, 'customer');
     INSERT INTO variables (key, instance, name, value, isTruncated, changedMs, since, actor)
-      SELECT key + 1, key, 1000001, n * 7919 % 100000, 0, startedMs, since + 1, 1 FROM instance UNION ALL
+      SELECT key + 1, key, 1000001, n * 7919 % 100000, 0, startedMs, since + 1, 1 FROM instance WHERE NOT ${hasOrders} UNION ALL
       SELECT key + 3, key, 1000002, '{"name":"customer-' || n || '","city":"city-' || (n % 20) || '"}', 0, startedMs, since + 1, 1
       FROM instance WHERE n % 10 = 2;
     INSERT INTO messages (key, messageName, correlationKey, messageId, tenantId, publishedMs, expiryMs, receivers)
