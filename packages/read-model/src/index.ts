@@ -48,6 +48,8 @@ export {
 } from './selection/shown-batch-operation.js';
 export { Projection } from './projection/projection.js';
 export type { Database } from './storage/sqlite.js';
+export { indexContent } from './storage/variables/index-content.js';
+export { INDEX_TABLES, VARIABLE_TABLES } from './storage/variables/tables.js';
 export { MergedReadModel } from './merging/merged-read-model.js';
 export type { Shard, ShardSource } from './merging/shards.js';
 export { executeRequest } from './requests/execute-request.js';

@@ -10,6 +10,7 @@ import { ScrubPass } from '../src/scrub/scrub-pass.js';
 import { TableScan } from '../src/scrub/table-scan.js';
 import { findDifferingIndex } from '../src/storage/index-digests.js';
 import { openDatabase, openForReading, withDatabase } from '../src/storage/open-database.js';
+import { storedMembers } from '../src/storage/variables/stored-document.js';
 
 const VARIABLES = 2 * SCRUBBED_ENTRIES_PER_STEP + 1;
 
@@ -174,8 +175,9 @@ it('reads each entry once, whatever values a table has', { tags: 'long' }, () =>
             ? null
             : oneOf(type === 'INTEGER' ? numbers : texts);
       // The lists of a document are the only texts that the scrub parses.
-      const isList = ({ type }) => table === 'variableDocuments' && type === 'TEXT';
-      insert.run(...columns.map((column) => (isList(column) ? '[]' : valueOf(column))));
+      const { key: _, ...lists } = storedMembers({ key: 0, names: [], texts: [] });
+      const fixed = table === 'variableDocuments' ? lists : {};
+      insert.run(...columns.map((column) => fixed[column.name] ?? valueOf(column)));
     }
     const { n } = database.prepare(`SELECT count(*) AS n FROM ${table}`).get();
     if (!hasBuckets && indexes.length > 0) lookedUpRows += n;

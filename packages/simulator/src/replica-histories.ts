@@ -4,13 +4,14 @@
  * middle checkpoint.
  */
 import { keyToText, type AnyRecord } from '@grevy/protocol';
-import { openDatabase, Projection, type Database } from '@grevy/read-model';
+import { INDEX_TABLES, indexContent, openDatabase, Projection, VARIABLE_TABLES, type Database } from '@grevy/read-model';
 
 /**
  * The tables that may legitimately differ between replicas. `actors` lacks a variable's author if a replica was interrupted
- * between the command and its event. The sweep tables belong to the cleanup, which each replica runs on its own schedule.
+ * between the command and its event. The sweep tables belong to the cleanup, which each replica runs on its own schedule. A
+ * replica ends a block of values when it writes, so the index of values is compared by its content.
  */
-const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences'];
+const UNCOMPARED_TABLES = ['actors', 'partitions', 'sweepMarks', 'sweepReferences', ...INDEX_TABLES];
 const UNCOMPARED_COLUMNS = ['releasedMs', 'actor', 'job'];
 
 /**
@@ -75,9 +76,8 @@ function project(
 }
 
 function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
-  const rows = `SELECT 1 FROM processInstances WHERE key = ?1 UNION ALL SELECT 1 FROM variables WHERE instance = ?1
-    UNION ALL SELECT 1 FROM variableDocuments WHERE instance = ?1
-    UNION ALL SELECT 1 FROM elementInstances WHERE instance = ?1 UNION ALL SELECT 1 FROM jobs WHERE instance = ?1`;
+  const parts = [...VARIABLE_TABLES, 'elementInstances', 'jobs'].map((table) => `SELECT 1 FROM ${table} WHERE instance = ?1`);
+  const rows = ['SELECT 1 FROM processInstances WHERE key = ?1', ...parts].join(' UNION ALL ');
   return database.prepare(rows).get(processInstanceKey) !== undefined;
 }
 
@@ -92,11 +92,12 @@ export function tablesOf(database: Database): ReadonlyMap<string, string> {
   const compared = names.map(({ name }) => name).filter((name) => !UNCOMPARED_TABLES.includes(name));
   const withoutUncompared = (column: string, value: unknown) =>
     UNCOMPARED_COLUMNS.includes(column) ? undefined : value;
-  return new Map(
+  const tables = new Map(
     compared.map((name) => {
       const rows = database.prepare<{ n?: number }>(`SELECT * FROM ${name}`).all();
       const texts = rows.filter(({ n }) => n !== 0).map((row) => JSON.stringify(row, withoutUncompared));
       return [name, texts.sort().join('\n')];
     }),
   );
+  return tables.set('the index of values', indexContent(database).join('\n'));
 }

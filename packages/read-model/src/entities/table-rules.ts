@@ -4,6 +4,7 @@ import { type MergeRule, type MergeRules, PRESENT } from '../restoring/restoring
 import { DEPLOYED, isInNoneOf, type TableRule, type TableRules } from '../retention/table-rule.js';
 import type { SharedTables } from '../storage/shared-rows.js';
 import { isUnusedName } from '../storage/variables/relations.js';
+import { VARIABLE_TABLES } from '../storage/variables/tables.js';
 import { ALL_ENTITIES } from './entities.js';
 
 const SHARED_RETENTION: TableRules<SharedTables> = {
@@ -20,9 +21,9 @@ const SHARED_RETENTION: TableRules<SharedTables> = {
       id: 'id',
       condition: 'true',
       // The tables that are scanned to find out whether any row still refers to an actor (a user or client). Updating a variable
-      // moves its reference from `variableDocuments` to `variables` to `formerValues`. They must be scanned in this order, or the scan could miss a
-      // reference that moves meanwhile.
-      references: ['commands', 'auditLog', 'variableDocuments', 'variables', 'formerValues'].map((table) => [
+      // moves its reference through `VARIABLE_TABLES` to `formerValues`. They must be scanned in this order, or the scan could
+      // miss a reference that moves meanwhile.
+      references: ['commands', 'auditLog', ...VARIABLE_TABLES, 'formerValues'].map((table) => [
         table,
         'actor',
       ]),

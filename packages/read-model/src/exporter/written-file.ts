@@ -6,6 +6,7 @@ import { MAX_CACHED_ROWS, MIN_CACHED_ROWS } from '../limits.js';
 import { completeDocumentReferences } from '../entities/document-references/restoring.js';
 import { CurrentBlock } from '../entities/variables/current-block.js';
 import { Projection } from '../projection/projection.js';
+import { isDamage, markDamaged } from '../storage/damage.js';
 import { openUnsynced } from '../storage/open-database.js';
 import type { Database } from '../storage/sqlite.js';
 
@@ -29,6 +30,9 @@ export class WrittenFile {
       const projection = new Projection(file.database, partitionId, file.block);
       file.#projections.add(projection);
       return { file, projection };
+    } catch (error) {
+      if (isDamage(error)) markDamaged(path);
+      throw error;
     } finally {
       file.#closeIfUnused();
     }

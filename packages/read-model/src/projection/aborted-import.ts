@@ -7,6 +7,7 @@ import { TABLE_RULES } from '../entities/table-rules.js';
 import { recount } from '../restoring/recount.js';
 import { WHILE_OPEN } from '../retention/table-rule.js';
 import type { Database } from '../storage/sqlite.js';
+import { INDEX_TABLES } from '../storage/variables/tables.js';
 
 /**
  * The tables that an aborted import leaves unchanged. `commands` is kept as the record of who did what, including the import's
@@ -23,8 +24,7 @@ const OTHER_IMPORTED_TABLES: readonly string[] = [
   'messageBusinessIds',
   'importParts',
   'documentReferences',
-  'valuePages',
-  'valueBlocks',
+  ...INDEX_TABLES,
 ];
 
 /** Removes the imported rows. It must run inside a transaction, after all earlier rows of the partition have been written. */

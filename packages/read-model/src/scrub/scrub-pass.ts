@@ -7,7 +7,7 @@
  *  2. `index`: each index is read, and subtracts from them.
  *  3. `lookups`: the rows of the buckets that differ are looked up in every index.
  *
- * The table `valueBlocks` has no index. In its third phase, each step compares the documents of one block with their pages.
+ * The table of value blocks has no index. In its third phase, each step compares the documents of one block with their pages.
  *
  * Invariant: only a lookup reports damage. Writes between the steps, and outdated sums, cost time but cause no false report.
  */
@@ -16,6 +16,7 @@ import { KEYS_PER_SCRUB_BUCKET } from '../limits.js';
 import type { Database } from '../storage/sqlite.js';
 import { inSnapshot } from '../storage/transaction.js';
 import { checkNextBlock } from '../storage/variables/document-check.js';
+import { BLOCK_TABLE } from '../storage/variables/tables.js';
 import { BucketSums } from './bucket-sums.js';
 import { IndexScan } from './index-scan.js';
 import type { Place } from './places.js';
@@ -75,7 +76,7 @@ export class ScrubPass {
       const rows = (this.#rows ??= new TableScan(this.database, this.#at.table));
       if (this.#at.phase === 'rows') return this.#readRows(rows);
       if (this.#at.phase === 'index') return this.#readIndex(rows);
-      return rows.table === 'valueBlocks' ? this.#lookUpDocuments() : this.#lookUp(rows);
+      return rows.table === BLOCK_TABLE ? this.#lookUpDocuments() : this.#lookUp(rows);
     });
   }
 

@@ -243,7 +243,7 @@ CREATE TABLE IF NOT EXISTS feedSkips (
 -- a document only from feature level 14 on, after which no older release writes the file.
 CREATE TABLE IF NOT EXISTS variableDocuments (
   key INTEGER PRIMARY KEY, instance INTEGER NOT NULL, changedMs INTEGER NOT NULL, since INTEGER NOT NULL, actor INTEGER,
-  names TEXT NOT NULL, texts TEXT NOT NULL
+  names TEXT NOT NULL, texts TEXT NOT NULL, checksum INTEGER NOT NULL
 );
 CREATE INDEX IF NOT EXISTS variableDocumentsByInstance ON variableDocuments (instance);
 CREATE TABLE IF NOT EXISTS valueBlocks (block INTEGER PRIMARY KEY);

@@ -8,6 +8,7 @@ import {
   type TableRules,
   TRIMMED_ELEMENTS,
 } from '../../retention/table-rule.js';
+import { IS_EMPTY_BLOCK } from '../../storage/variables/value-pages.js';
 import type { VariableTables } from './row.js';
 
 /**
@@ -62,8 +63,7 @@ export const VARIABLE_RETENTION: TableRules<VariableTables> = {
   valuePages: { partition: partitionOf('block'), kept: 'A page is removed with the last of its values.' },
   valueBlocks: {
     partition: partitionOf('block'),
-    expired: `NOT EXISTS (SELECT 1 FROM variableDocuments WHERE key <= valueBlocks.block
-      AND key > coalesce((SELECT max(earlier.block) FROM valueBlocks earlier WHERE earlier.block < valueBlocks.block), 0))`,
+    expired: IS_EMPTY_BLOCK,
     isCheckedInParts: true,
     retentionMs: 0,
   },

@@ -26,6 +26,8 @@ export interface VariableDocumentRow {
   readonly names: string;
   /** A JSON list of strings, with the JSON text of each member's value. */
   readonly texts: string;
+  /** The CRC-32 of `names` followed by `texts`, as a signed number. */
+  readonly checksum: number;
 }
 
 /** A block of the index of the members' values. Its number is the key of its last document. */

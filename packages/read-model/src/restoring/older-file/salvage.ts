@@ -12,6 +12,7 @@ import { columnsOf } from '../../storage/table-columns.js';
 import { inTransaction } from '../../storage/transaction.js';
 import { removeUnreadableDocuments } from '../../storage/variables/document-check.js';
 import { MEMBERS, VARIABLE_ROWS } from '../../storage/variables/relations.js';
+import { DOCUMENT_TABLE } from '../../storage/variables/tables.js';
 import { HISTORY_TABLES, NUMBERED_TABLES, SUM_TABLES } from './merged-tables.js';
 import { forReadableRows } from './readable-rows.js';
 import { repairPages } from './repair-pages.js';
@@ -37,7 +38,7 @@ export async function salvage(damagedFile: string, target: string, purgeId: numb
     const damagedTables = new Set(copyReadableTables(await openCopy(damagedFile, copy), target));
     return withDatabase(target, (database) => {
       // One document that cannot be parsed would make the whole merge fail.
-      if (removeUnreadableDocuments(database)) damagedTables.add('variableDocuments');
+      if (removeUnreadableDocuments(database)) damagedTables.add(DOCUMENT_TABLE);
       if (damagedTables.has('partitions')) estimatePartitions(database, purgeId);
       const positions = new Map<number, number>();
       for (const { id, position, recordTimeMs } of database

@@ -10,6 +10,7 @@ import { INSTANCE_DELETIONS } from '../../retention/remove-instances.js';
 import { KEYS_PER_PARTITION } from '../../storage/column-values.js';
 import { keepingStatements } from '../../storage/kept-statements.js';
 import type { Database } from '../../storage/sqlite.js';
+import { VARIABLE_TABLES } from '../../storage/variables/tables.js';
 
 /**
  * Selects instances that must not be restored from the older database file. They are missing from the current file, although they
@@ -27,7 +28,7 @@ const ENDED_OUTSIDE_GAPS = `
  * have survived. Retention would never remove those orphaned rows.
  */
 const WITHOUT_INSTANCE = `
-  ${['elementInstances', 'variables', 'variableDocuments', 'jobs', 'userTasks', 'incidents', 'takenFlows']
+  ${['elementInstances', ...VARIABLE_TABLES, 'jobs', 'userTasks', 'incidents', 'takenFlows']
     .map((table) => `SELECT instance AS key FROM ${table}`)
     .join(' UNION ')}
   EXCEPT SELECT key FROM processInstances EXCEPT SELECT key FROM newer.processInstances`;

@@ -1,24 +1,25 @@
 /**
- * Checks documents of variables for damage. The pages of a block are a second copy of the beginnings of its values, but SQLite
- * does not know that, so its own checks do not compare them.
+ * Checks documents of variables for damage. Each document has a checksum, and the pages of a block are a second copy of the
+ * beginnings of its values. SQLite knows of neither, so its own checks do not compare them.
  *
  * Invariant: a block is compared as a whole, in one snapshot and with nothing remembered from an earlier one. So no write can make
  * a sound block look damaged.
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { Work } from '@grevy/runtime';
-import type { VariableDocumentRow, VariableTables } from '../../entities/variables/row.js';
+import type { VariableTables } from '../../entities/variables/row.js';
 import { KEYS_PER_PARTITION } from '../column-values.js';
 import { damage } from '../damage.js';
 import type { Database } from '../sqlite.js';
 import { columnsOf } from '../table-columns.js';
-import { BlockEntries, LINE_BREAK, type Members } from './page-entries.js';
+import { BlockEntries, LINE_BREAK } from './page-entries.js';
+import { membersOf, parseMembers, type StoredMembers } from './stored-document.js';
 import { blockOf, boundsOf } from './value-pages.js';
 
 const NEXT_DOCUMENT = 'SELECT key FROM variableDocuments WHERE key > ? ORDER BY key LIMIT 1';
 
 /** Selects the documents up to the key `?2` that no earlier block has, of the partition whose first key is `?1`. */
-const DOCUMENTS = `SELECT key, names, texts FROM variableDocuments
+const DOCUMENTS = `SELECT key, names, texts, checksum FROM variableDocuments
   WHERE key <= ?2 AND key >= max(?1, coalesce((SELECT max(block) + 1 FROM valueBlocks WHERE block < ?2), ?1))`;
 
 const PAGES = `SELECT firstEntry, lastEntry, entries FROM valuePages
@@ -49,7 +50,7 @@ export function checkDocuments(database: Database): void {
 
 /**
  * Compares the block of the next document with its pages. The documents after a partition's last block have no pages, so they are
- * only parsed. It must run in a snapshot.
+ * only compared with their checksums. It must run in a snapshot.
  * @returns undefined if no document follows the key
  * @throws {Error} an error that `isDamage` recognizes, if the file is damaged
  */
@@ -62,11 +63,10 @@ export function checkNextBlock(database: Database, afterKey = -Infinity): Checke
   if (lastKey <= afterKey) throw damage(`row ${key} of variableDocuments is out of order`);
   const expected = new BlockEntries(lastKey);
   const work = { scannedRows: 0, hashedBytes: 0 };
-  for (const row of database.prepare<VariableDocumentRow>(DOCUMENTS).iterate(firstKey, lastKey)) {
-    const lists = parseLists(row.names, row.texts);
-    if (lists === undefined) throw damage(`row ${row.key} of variableDocuments cannot be parsed`);
-    expected.add({ key: row.key, ...lists });
-    work.scannedRows += lists.names.length;
+  for (const row of database.prepare<StoredMembers>(DOCUMENTS).iterate(firstKey, lastKey)) {
+    const members = membersOf(row);
+    expected.add(members);
+    work.scannedRows += members.names.length;
     work.hashedBytes += row.texts.length;
   }
   if (block !== undefined) comparePages(database, expected);
@@ -74,12 +74,13 @@ export function checkNextBlock(database: Database, afterKey = -Infinity): Checke
 }
 
 /**
- * Deletes the documents that cannot be parsed from a file that has no pages.
+ * Deletes the documents that cannot be parsed from a file that has no pages. A document with a wrong checksum stays, because
+ * most of its values are intact.
  * @returns whether there were any
  */
 export function removeUnreadableDocuments(database: Database): boolean {
   database.function('areReadable', (names, texts) =>
-    Number(parseLists(String(names), String(texts)) !== undefined),
+    Number(parseMembers(0, String(names), String(texts)) !== undefined),
   );
   return (
     database.prepare('DELETE FROM variableDocuments WHERE NOT areReadable(names, texts)').run().changes > 0
@@ -94,19 +95,5 @@ function comparePages(database: Database, expected: BlockEntries): void {
       pages.map((page) => page.entries).join(LINE_BREAK) === entries.join(LINE_BREAK) &&
       pages.every((page) => isDeepStrictEqual(boundsOf(page.entries), [page.firstEntry, page.lastEntry]));
     if (!isSound) throw damage(`block ${expected.block} of valuePages does not match its documents`);
-  }
-}
-
-/** Returns undefined unless both texts are JSON lists, in which each member has a name and a value, or neither. */
-function parseLists(namesJson: string, textsJson: string): Omit<Members, 'key'> | undefined {
-  try {
-    const [names, texts] = [JSON.parse(namesJson), JSON.parse(textsJson)] as unknown[];
-    if (!Array.isArray(names) || !Array.isArray(texts) || names.length !== texts.length) return undefined;
-    const areMembers = names.every((name, index) =>
-      name === null ? texts[index] === null : Number.isSafeInteger(name) && typeof texts[index] === 'string',
-    );
-    return areMembers ? { names: names as Members['names'], texts: texts as Members['texts'] } : undefined;
-  } catch {
-    return undefined;
   }
 }

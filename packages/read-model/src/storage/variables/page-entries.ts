@@ -111,15 +111,23 @@ export function addPageReading(database: Database): void {
       for (let start = firstLineFrom(text, from); start < text.length;) {
         const entry = lineAt(text, start);
         if (entry >= after) break;
-        const end = entry.indexOf(END_OF_VALUE);
-        const distance = Number.parseInt(entry.slice(end + 1, -1), 36);
-        const member = distance * MEMBERS_PER_DOCUMENT + entry.charCodeAt(entry.length - 1) - FIRST_DIGIT;
-        found.set(member, `"${member}":${JSON.stringify(entry.slice(0, end))}`);
+        const { beginning, distance, index } = parseEntry(entry);
+        const member = distance * MEMBERS_PER_DOCUMENT + index;
+        found.set(member, `"${member}":${JSON.stringify(beginning)}`);
         start += entry.length + 1;
       }
     }
     return `{${[...found.values()].join()}}`;
   });
+}
+
+export function parseEntry(entry: string): { beginning: string; distance: number; index: number } {
+  const end = entry.indexOf(END_OF_VALUE);
+  return {
+    beginning: entry.slice(0, end),
+    distance: Number.parseInt(entry.slice(end + 1, -1), 36),
+    index: entry.charCodeAt(entry.length - 1) - FIRST_DIGIT,
+  };
 }
 
 export function lineAt(page: string, start: number): string {

@@ -18,6 +18,10 @@ const PAGE_OF_ENTRY = `SELECT id, lastEntry, entries FROM valuePages
 const BLOCK_OF_DOCUMENT = `SELECT min(block) AS block FROM valueBlocks
   WHERE block >= ?1 AND block < (CAST(?1 AS INTEGER) / ${KEYS_PER_PARTITION} + 1) * ${KEYS_PER_PARTITION}`;
 
+/** The condition that a row of `valueBlocks` has no document left. */
+export const IS_EMPTY_BLOCK = `NOT EXISTS (SELECT 1 FROM variableDocuments WHERE key <= valueBlocks.block
+  AND key > coalesce((SELECT max(earlier.block) FROM valueBlocks earlier WHERE earlier.block < valueBlocks.block), 0))`;
+
 /**
  * Indexes documents as a new block.
  * @param documents all documents of a partition after its last block, in the order of their keys

@@ -12,9 +12,10 @@ import { keepingStatements } from '../kept-statements.js';
 import type { Database } from '../sqlite.js';
 import type { Members } from './page-entries.js';
 import { COLUMNS, MEMBERS, UNINDEXED_DOCUMENTS } from './relations.js';
+import { membersOf, parseDocuments, storedMembers } from './stored-document.js';
 import { removeEntries, writeBlock } from './value-pages.js';
 
-export type VariableDocument = Omit<VariableDocumentRow, keyof Members> & Members;
+export type VariableDocument = Omit<VariableDocumentRow, keyof Members | 'checksum'> & Members;
 
 const UNINDEXED = `FROM ${UNINDEXED_DOCUMENTS} WHERE t.id = ?`;
 
@@ -45,7 +46,7 @@ export class VariableDocuments {
     this.#database = keepingStatements(database);
     this.#insertion = new Insertion<VariableDocumentRow>(database, {
       table: 'variableDocuments',
-      columns: ['key', 'instance', 'changedMs', 'since', 'actor', 'names', 'texts'],
+      columns: ['key', 'instance', 'changedMs', 'since', 'actor', 'names', 'texts', 'checksum'],
     });
     const keys = [makeKey(partitionId, 0), makeKey(partitionId, MAX_KEY_COUNTER)];
     this.#highestKey = database.prepare<{ key: number | null }>(HIGHEST_KEY).get(...keys)?.key ?? 0;
@@ -117,11 +118,7 @@ export class VariableDocuments {
   write(): void {
     const database = this.#database;
     this.#insertion.run(
-      this.#added.map((each) => ({
-        ...each,
-        names: JSON.stringify(each.names),
-        texts: JSON.stringify(each.texts),
-      })),
+      this.#added.map((each) => ({ ...each, ...storedMembers(each) })),
     );
     removeMembers(database, this.#taken);
     if (this.#unindexedMembers >= this.sizes.membersPerBlock)
@@ -157,7 +154,7 @@ function read(database: Database, from: string, parameter: number | string): Mem
       `SELECT group_concat('{"key":' || d.key || ',"names":' || d.names || ',"texts":' || d.texts || '}') AS json ${from}`,
     )
     .get(parameter);
-  return (JSON.parse(`[${row?.json ?? ''}]`) as Members[]).sort((one, other) => one.key - other.key);
+  return parseDocuments(`[${row?.json ?? ''}]`).sort((one, other) => one.key - other.key);
 }
 
 /** The last stored document that begins shortly before a key, or at it. */
@@ -167,12 +164,8 @@ function storedWith(database: Database, key: number): VariableDocument | undefin
       'SELECT * FROM variableDocuments WHERE key <= ? AND key > ? ORDER BY key DESC LIMIT 1',
     )
     .get(key, key - MEMBERS_PER_DOCUMENT);
-  if (row === undefined) return undefined;
-  return {
-    ...row,
-    names: JSON.parse(row.names) as Members['names'],
-    texts: JSON.parse(row.texts) as Members['texts'],
-  };
+  // The checksum is compared, because a damaged value would otherwise get a valid one when its document is written again.
+  return row && { ...row, ...membersOf(row) };
 }
 
 /** Removes members from their stored documents and from the index. */
@@ -191,9 +184,10 @@ function removeMembers(database: Database, keys: readonly number[]): void {
     kept.names[index] = kept.texts[index] = null;
   }
   for (const { kept } of changes) {
+    const { key, names, texts, checksum } = storedMembers(kept);
     database
-      .prepare('UPDATE variableDocuments SET names = ?, texts = ? WHERE key = ?')
-      .run(JSON.stringify(kept.names), JSON.stringify(kept.texts), kept.key);
+      .prepare('UPDATE variableDocuments SET names = ?, texts = ?, checksum = ? WHERE key = ?')
+      .run(names, texts, checksum, key);
   }
   removeEntries(
     database,
