@@ -123,7 +123,7 @@ function exploreLimit(
  * Explores a scenario with one, three or five partitions that, at random steps, exports its state and imports it through each
  * reader.
  */
-export function exploreRoundTrips(seed: number): Promise<Exploration> {
+export function exploreRoundTrips(seed: number, oracles = ROUND_TRIP_ORACLES): Promise<Exploration> {
   const random = sequenceOf(seed, 'steps');
   const installation = {
     brokers: 1,
@@ -134,7 +134,7 @@ export function exploreRoundTrips(seed: number): Promise<Exploration> {
   const stepCount = LAST_ROUND_TRIP_STEP - FIRST_ROUND_TRIP_STEP;
   const pending = READERS.map((reader) => ({ reader, id: FIRST_ROUND_TRIP_STEP + random() * stepCount }));
   pending.sort((a, b) => b.id - a.id);
-  return run(seed, installation, ROUND_TRIP_ORACLES, function* (product, keys) {
+  return run(seed, installation, oracles, function* (product, keys) {
     const source = drawSteps(product, keys, random, true);
     for (let id = 1; id <= MAX_STEPS; id++) {
       const action = id > (pending.at(-1)?.id ?? Infinity) ? undefined : source.next();
