@@ -251,6 +251,9 @@ export const MEMBERS_PER_BLOCK = 32_000;
 /** A page of the index of members ends after this many characters, so that it usually fits into one page of SQLite. */
 export const MAX_VALUE_PAGE_LENGTH = 3_600;
 
+/** Searching this many characters in the pages of the index of members takes about as long as reading a row. */
+export const SKIPPED_CHARACTERS_PER_ROW = 1_000;
+
 /** The most ranges of values with which SQL compares each page. More ranges are replaced by one that covers them all. */
 export const MAX_COMPARED_RANGES = 32;
 

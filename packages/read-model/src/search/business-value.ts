@@ -25,6 +25,7 @@ import {
   beginsWith,
   between,
   broad,
+  containing,
   idOfName,
   INDEXED_VALUE,
   readingValue,
@@ -211,7 +212,7 @@ function inStructure(bracket: string, fields: ValueMatch['fields'], comparison: 
 
 function meets(match: ValueMatch): Condition {
   const test = (json: string) => join([mentions(json, match.comparison), hasValue(json, match)], 'AND');
-  return testingValue(test, SEARCHED_VALUE);
+  return containing(testingValue(test, SEARCHED_VALUE), mentionedTexts(match.comparison));
 }
 
 /**
@@ -231,6 +232,12 @@ function hasValue(json: string, match: ValueMatch): Condition {
  * texts without parsing them.
  */
 function mentions(json: string, comparison: Comparison): Condition {
+  const parts = mentionedTexts(comparison)?.map((text) => readingValue(mayContain(json, text)));
+  return parts === undefined ? ALWAYS : join(parts, 'OR');
+}
+
+/** Returns texts of which the stored JSON of every matching value contains one, or undefined if there are none. */
+function mentionedTexts(comparison: Comparison): readonly string[] | undefined {
   const texts =
     comparison.operator === '$like'
       ? [longestLiteral(comparison.value)]
@@ -243,13 +250,9 @@ function mentions(json: string, comparison: Comparison): Condition {
     texts.length > MAX_CHAINED_CONDITIONS ||
     texts.some((text) => /^-?(?:\d{8}|0\.00)/.test(text) && NUMBER.test(text) && /\.|0$/.test(text))
   ) {
-    return ALWAYS;
+    return undefined;
   }
-  const stored = texts.map((text) => storedText(JSON.stringify(text)).slice(1, -1));
-  return join(
-    stored.map((text) => readingValue(mayContain(json, text))),
-    'OR',
-  );
+  return texts.map((text) => storedText(JSON.stringify(text)).slice(1, -1));
 }
 
 function longestLiteral(pattern: string): string {

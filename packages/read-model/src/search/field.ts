@@ -58,6 +58,8 @@ export interface Condition {
    * `isNumericRange` is set.
    */
   readonly ranges?: readonly ValueRange[] | undefined;
+  /** Texts of which the JSON of every variable that meets the condition contains at least one. */
+  readonly substrings?: readonly string[] | undefined;
 }
 
 /**

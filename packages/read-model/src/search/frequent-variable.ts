@@ -6,7 +6,7 @@ import { IS_PASSED } from '../storage/long-search.js';
 import type { PartitionRow } from '../storage/shared-rows.js';
 import type { Database, SqlValue } from '../storage/sqlite.js';
 import { columnsBeforeValue } from '../storage/value-blocks.js';
-import { rowsByValue, selectMembersByValue, unionOf } from '../storage/variables/relations.js';
+import { rowsByValue, selectFirstOwners, unionOf } from '../storage/variables/relations.js';
 import { hasCurrentVariable } from './current-variables.js';
 import { behind, type Criterion } from './cursor.js';
 import { isKey, type KeyPage, type SortedKey } from './keys.js';
@@ -150,7 +150,7 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
 function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condition {
   const { database, variable, isDescending } = list;
   const bound = variable.isWholeValue === true ? undefined : boundOf(list, range, count);
-  const narrowed = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
+  const narrowed: KeyRange = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
   const within = join([variable, { sql: 'instance BETWEEN ? AND ?', parameters: narrowed }], 'AND');
   const rows = `SELECT instance FROM ${rowsByValue()} WHERE ${IS_PASSED} AND ${within.sql}`;
   // Choose the direction in which the index is read. Forwards is faster on disk, so it is used if the key range was narrowed to
@@ -164,7 +164,7 @@ function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condi
       : `${indexOrder(database, way)} LIMIT -1`;
   return unionOf(
     { sql: `SELECT * FROM (${rows} ORDER BY ${order})`, parameters: within.parameters },
-    selectMembersByValue('instance', within),
+    selectFirstOwners(variable, narrowed, isDescending ? 'DESC' : 'ASC', count),
   );
 }
 

@@ -42,8 +42,12 @@ export function interruptibleLike(pattern: string): (text: string) => boolean {
  * time of `instr` can grow with the product of both lengths.
  */
 export function mayContain(value: string, text: string): Condition {
-  const start = text.slice(0, MAX_PREFILTER_LENGTH).replace(/[\ud800-\udbff]$/, '');
-  return { sql: `instr(${value}, ?) > 0`, parameters: [start] };
+  return { sql: `instr(${value}, ?) > 0`, parameters: [prefilterOf(text)] };
+}
+
+/** Returns the first characters of a text, without half of a surrogate pair at their end. */
+export function prefilterOf(text: string): string {
+  return text.slice(0, MAX_PREFILTER_LENGTH).replace(/[\ud800-\udbff]$/, '');
 }
 
 /** Converts a pattern for SQLite's GLOB, which has no escape character, so character sets are used instead. */

@@ -31,6 +31,7 @@ export function join(conditions: readonly Condition[], word: 'AND' | 'OR'): Cond
     isWholeValue: word === 'AND' && parts.some(({ isWholeValue }) => isWholeValue),
     isNumericRange: word === 'AND' && parts.some(({ isNumericRange }) => isNumericRange),
     ranges: rangesOfJoined(parts, word),
+    substrings: substringsOfJoined(parts, word),
   };
 }
 
@@ -39,6 +40,12 @@ function rangesOfJoined(parts: readonly Condition[], word: 'AND' | 'OR'): Condit
   if (word === 'AND') return (numeric ?? parts.find(({ ranges }) => ranges !== undefined))?.ranges;
   const areAllBounded = numeric === undefined && parts.every(({ ranges }) => ranges !== undefined);
   return areAllBounded ? parts.flatMap(({ ranges = [] }) => ranges) : undefined;
+}
+
+function substringsOfJoined(parts: readonly Condition[], word: 'AND' | 'OR'): Condition['substrings'] {
+  const lists = parts.map(({ substrings }) => substrings).filter((list) => list !== undefined);
+  if (word === 'AND') return lists[0];
+  return lists.length === parts.length ? lists.flat() : undefined;
 }
 
 /**

@@ -106,8 +106,8 @@ function foundVariables(keys: Condition, variable: Condition): Condition {
 }
 
 function indexedKeys(variable: Condition): Condition {
-  const { ranges, isNumericRange = false } = variable;
-  const members = selectMembersByValue('key', { ...indexedPart(variable), ranges, isNumericRange });
+  const { ranges, substrings, isNumericRange = false } = variable;
+  const members = selectMembersByValue('key', { ...indexedPart(variable), ranges, substrings, isNumericRange });
   return unionOf(keysOfRows(variable), members);
 }
 

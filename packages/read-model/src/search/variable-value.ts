@@ -9,7 +9,7 @@ import type { NameRow } from '../storage/shared-rows.js';
 import type { Database } from '../storage/sqlite.js';
 import { rangeOfValue } from '../storage/variables/page-entries.js';
 import type { Condition } from './field.js';
-import { patternCondition } from './pattern.js';
+import { patternCondition, prefilterOf } from './pattern.js';
 import { ALWAYS, isAmong, join, not } from './sql-conditions.js';
 import { normalForm, spellingsOf, storedText } from './value-spellings.js';
 
@@ -99,7 +99,17 @@ function isLike(pattern: string): Condition {
     const isLikeUnescaped = `instr(${value}, '\\uD') AND isLike(withoutSurrogateEscapes(${value}), ?)`;
     return { sql: `(${sql} OR ${isLikeUnescaped})`, parameters: [...parameters, pattern] };
   });
-  return join([begin === '' ? ALWAYS : beginsWith(begin), broad(matches)], 'AND');
+  return join([begin === '' ? ALWAYS : beginsWith(begin), broad(containing(matches, [longestAscii(pattern)]))], 'AND');
+}
+
+/** Returns the longest literal part of a pattern that is the same in every spelling of a JSON text. */
+function longestAscii(pattern: string): string {
+  return pattern.split(/[*?]|\\.?|[^ -~]/su).reduce((one, other) => (other.length > one.length ? other : one));
+}
+
+/** Notes that the JSON of every variable that meets a condition contains one of the texts. */
+export function containing(condition: Condition, texts: readonly string[] | undefined): Condition {
+  return texts === undefined || texts.length === 0 || texts.includes('') ? condition : { ...condition, substrings: texts.map(prefilterOf) };
 }
 
 export function beginsWith(begin: string): Condition {

@@ -55,12 +55,17 @@ export function countReadRows(database: Database): void {
     return 1;
   });
   database.function('countRows', () => {
-    checkInterruption();
-    current.rows += ROWS_PER_CALL;
-    current.isBrokenOff = current.rows > current.maxRows;
-    if (current.isBrokenOff) throw new Error('Too many rows have to be read');
+    noteReadRows(ROWS_PER_CALL);
     return 1;
   });
+}
+
+/** Counts rows on behalf of an SQL function, and aborts its statement if the current work has read too many. */
+export function noteReadRows(rows: number): void {
+  checkInterruption();
+  current.rows += rows;
+  current.isBrokenOff = current.rows > current.maxRows;
+  if (current.isBrokenOff) throw new Error('Too many rows have to be read');
 }
 
 /**

@@ -20,7 +20,7 @@ import { SCHEMA_STEPS } from './schema.js';
 import { connect, type Database } from './sqlite.js';
 import { inTransaction } from './transaction.js';
 import { addBlocks } from './value-blocks.js';
-import { addPageReading } from './variables/page-entries.js';
+import { addPageReading } from './variables/page-reading.js';
 
 export class ReadModelError extends Error {
   override readonly name = 'ReadModelError';

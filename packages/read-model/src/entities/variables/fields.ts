@@ -97,9 +97,9 @@ function partsOfSearch(database: Database, entity: Searchable, filter: Filter): 
   }
   const all = partIn({ sql: `${MEMBERS} variables`, parameters: [] });
   if (isWithinInstances(filters) || comparisonsOf(filters, 'effectiveIn').length > 0) return [rows, all];
-  const { ranges } = join(comparisonsOf(filters, 'value').map(valueCondition), 'AND');
-  if (ranges !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name)))
-    return [rows, ...membersWithin({ ranges }).map(partIn)];
+  const { ranges, substrings } = join(comparisonsOf(filters, 'value').map(valueCondition), 'AND');
+  if ((ranges ?? substrings) !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name)))
+    return [rows, ...membersWithin({ ranges, substrings }).map(partIn)];
   return [rows, { ...all, keyGroups: { column: 'documentKey', size: MEMBERS_PER_DOCUMENT } }];
 }
 

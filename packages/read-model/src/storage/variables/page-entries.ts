@@ -3,15 +3,14 @@
  * key to its block in base 36, and one character for the member's index. A page is a sorted list of entries, one in each line. A
  * number has a second entry, whose beginning sorts numerically.
  */
-import { INDEXED_VALUE_LENGTH, MEMBERS_PER_DOCUMENT } from '../../limits.js';
+import { INDEXED_VALUE_LENGTH } from '../../limits.js';
 import { AFTER_NUMBERS, FIRST_OF_NUMBERS } from '../numeric-value.js';
-import type { Database } from '../sqlite.js';
 
 /** The texts from the first one up to the second one, which is excluded. */
 export type ValueRange = readonly [from: string, after: string];
 
 export const LINE_BREAK = '\n';
-const END_OF_VALUE = '\u0001';
+export const END_OF_VALUE = '\u0001';
 const FIRST_DIGIT = 0x30;
 
 /**
@@ -94,31 +93,6 @@ export class BlockEntries {
     for (const [name, lists] of this.#columns)
       for (const [isNumeric, entries] of lists.entries()) yield { isNumeric, name, entries: entries.sort() };
   }
-}
-
-/**
- * Registers the SQL function `membersInPage(entries, ranges)`. It returns a JSON object with the beginning of each entry within
- * the ranges. The name of that property is the distance of the document times `MEMBERS_PER_DOCUMENT`, plus the member's index.
- */
-export function addPageReading(database: Database): void {
-  let parsed = { json: '[]', ranges: [] as readonly ValueRange[] };
-  database.function('membersInPage', (page, json) => {
-    if (parsed.json !== json)
-      parsed = { json: String(json), ranges: JSON.parse(String(json)) as ValueRange[] };
-    const text = String(page);
-    const found = new Map<number, string>();
-    for (const [from, after] of parsed.ranges) {
-      for (let start = firstLineFrom(text, from); start < text.length;) {
-        const entry = lineAt(text, start);
-        if (entry >= after) break;
-        const { beginning, distance, index } = parseEntry(entry);
-        const member = distance * MEMBERS_PER_DOCUMENT + index;
-        found.set(member, `"${member}":${JSON.stringify(beginning)}`);
-        start += entry.length + 1;
-      }
-    }
-    return `{${[...found.values()].join()}}`;
-  });
 }
 
 export function parseEntry(entry: string): { beginning: string; distance: number; index: number } {

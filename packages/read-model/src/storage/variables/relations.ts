@@ -8,8 +8,8 @@
 import { INDEXED_VALUE_LENGTH, MAX_COMPARED_RANGES, MEMBERS_PER_DOCUMENT } from '../../limits.js';
 import type { Condition } from '../../search/field.js';
 import { KEYS_PER_PARTITION } from '../column-values.js';
-import { IS_PASSED } from '../long-search.js';
 import { comparable, type ValueRange } from './page-entries.js';
+import type { EntrySelection } from './page-reading.js';
 
 /** The variables that are rows. They include all that are local, overwritten or removed. */
 export const VARIABLE_ROWS = 'variables';
@@ -133,23 +133,50 @@ export function selectMembers(columns: string, { sql, parameters }: Condition): 
 
 /** Selects the members that meet a condition on their name and value. */
 export function selectMembersByValue(columns: string, variable: Condition): Condition {
-  const select = ({ sql, parameters }: Condition, counting: string): Condition => ({
-    sql: `SELECT ${columns} FROM ${sql} WHERE ${counting} AND ${variable.sql}`,
-    parameters: [...parameters, ...variable.parameters],
-  });
+  return unionOf(...membersWithin(variable).map((from) => selectFrom(columns, from, variable)));
+}
+
+function selectFrom(columns: string, from: Condition, { sql, parameters }: Condition): Condition {
+  return { sql: `SELECT ${columns} FROM ${from.sql} WHERE ${sql}`, parameters: [...from.parameters, ...parameters] };
+}
+
+/** The block in which the last document of the instances up to the key `?` is, or else a number above all blocks. */
+const LAST_BLOCK = `coalesce((SELECT min(block) FROM valueBlocks WHERE block >=
+  coalesce((SELECT max(key) FROM variableDocuments WHERE instance = (SELECT max(instance) FROM variableDocuments WHERE instance <= ?)), 0)),
+  ${Number.MAX_SAFE_INTEGER})`;
+
+/**
+ * Selects the instances of the members that meet a condition on one name, within a range of instance keys. It may omit those after
+ * the first `count`. A start creates its document at once, so the blocks are in the order of the instances, and few are read.
+ */
+export function selectFirstOwners(
+  variable: Condition,
+  [lowest, highest]: readonly [number, number],
+  direction: 'ASC' | 'DESC',
+  count: number,
+): Condition {
   const [indexed, unindexed] = membersWithin(variable);
-  // The unindexed members are few, and passing them must not make a selective look-up appear expensive.
-  return unionOf(select(indexed, IS_PASSED), select(unindexed, 'true'));
+  const within = (condition: string, ...bounds: readonly number[]): Condition => ({
+    sql: `${variable.sql} AND +instance BETWEEN ? AND ? AND ${condition}`,
+    parameters: [...variable.parameters, lowest, highest, ...bounds],
+  });
+  const first = selectFrom('instance', indexed, within(`block BETWEEN ? AND ${LAST_BLOCK}`, lowest, highest));
+  return unionOf(
+    { ...first, sql: `SELECT * FROM (${first.sql} ORDER BY block ${direction}, instance ${direction} LIMIT ${count})` },
+    selectFrom('instance', unindexed, within('true')),
+  );
 }
 
 /**
  * Returns two FROM clauses, for the members in the pages and for those after the last block. Together they have every member whose
- * value is within the ranges of the condition, and maybe others.
+ * value is within the ranges of the condition and has one of its substrings, and maybe others. Only the entries of pages count as
+ * read rows. The other members are few, and passing them must not make a selective look-up appear expensive.
  */
 export function membersWithin({
   ranges = [],
+  substrings,
   isNumericRange = false,
-}: Pick<Condition, 'ranges' | 'isNumericRange'>): readonly [Condition, Condition] {
+}: Pick<Condition, 'ranges' | 'substrings' | 'isNumericRange'>): readonly [Condition, Condition] {
   const exact = (ranges.length > 0 ? ranges : [ALL_VALUES]).map(([from, after]): ValueRange => [
     comparable(from),
     comparable(after),
@@ -164,18 +191,22 @@ export function membersWithin({
   const pages = `valuePages p INDEXED BY valuePagesByValue CROSS JOIN json_each(membersInPage(p.entries, ?)) e
     CROSS JOIN variableDocuments d ON d.key = ${documentKey}
     WHERE p.isNumeric = ${Number(isNumericRange)} AND ${anyRange('+p.lastEntry >= ? AND p.firstEntry < ?')}`;
-  // A document is parsed only if one of its texts begins as the values in a range do.
-  const beginnings = compared.map((range) =>
-    JSON.stringify(isNumericRange ? '' : beginningOf(range)).slice(0, -1),
-  );
+  // Numeric entries do not have the text of their value.
+  const selection: EntrySelection = { ranges: exact, substrings: isNumericRange ? undefined : substrings };
+  // A document is parsed only if it has one of the substrings, or else if one of its texts begins as the values in a range do.
+  const parts =
+    substrings !== undefined && substrings.length <= MAX_COMPARED_RANGES
+      ? substrings.map((text) => JSON.stringify(text).slice(1, -1))
+      : compared.map((range) => JSON.stringify(isNumericRange ? '' : beginningOf(range)).slice(0, -1));
+  const hasPart = `(${parts.map(() => 'instr(d.texts, ?)').join(' OR ')})`;
   return [
     {
-      sql: `${members(index, 'p.name', pages, isNumericRange ? {} : { value })} variables`,
-      parameters: [JSON.stringify(exact), ...compared.flat()],
+      sql: `${members(index, 'p.name', pages, { block: 'p.block', ...(!isNumericRange && { value }) })} variables`,
+      parameters: [JSON.stringify(selection), ...compared.flat()],
     },
     {
-      sql: `${membersOfDocuments(UNINDEXED_DOCUMENTS, anyRange('instr(d.texts, ?)'))} variables`,
-      parameters: beginnings,
+      sql: `${membersOfDocuments(UNINDEXED_DOCUMENTS, hasPart)} variables`,
+      parameters: parts,
     },
   ];
 }
