@@ -59,6 +59,7 @@ export function questionsAbout(file, size) {
   // With `maxTotal`, no exact total is counted in the background, whose CPU time would be added to later queries.
   const newest = (...filters) =>
     list('process-instances', filters, newestFirst, { maxTotal: MAX_COUNTED_ROWS });
+  const variables = (...filters) => list('variables', filters, [], { maxTotal: MAX_COUNTED_ROWS });
   const active = is('state', 'ACTIVE');
   const firstProcess = is('processDefinitionId', 'process-0');
   const smallProcess = is('processDefinitionId', 'process-77');
@@ -217,17 +218,13 @@ export function questionsAbout(file, size) {
     'element instances of an element': list('element-instances', [is('elementId', 'task'), smallProcess]),
     'variables with a value': (readModel, round) =>
       list('variables', [is('value', `"order-${round * 997}"`)])(readModel),
-    'variables: the first page': list('variables', []),
-    'variables: page 100': list('variables', [], [], { from: 5_000 }),
-    'variables: the next page': next('variables', [], []),
-    'variables with a frequent name': list('variables', [is('name', 'country')]),
-    'variables with a frequent name and value': list('variables', [is('name', 'country'), is('value', '"CH"')]),
+    'variables: the first page': variables(),
+    'variables: page 100': list('variables', [], [], { from: 5_000, maxTotal: MAX_COUNTED_ROWS }),
+    'variables with a frequent name': variables(is('name', 'country')),
+    'variables with a frequent name and value': variables(is('name', 'country'), is('value', '"CH"')),
     'variables with a name and a random ID': (readModel, round) =>
-      list('variables', [is('name', 'customerId'), is('value', `"${customerIdOf(round * 997)}"`)])(readModel),
-    'variables with a name and a part of a value': list('variables', [
-      is('name', 'email'),
-      compared('value', '$like', '*grevy*'),
-    ]),
+      variables(is('name', 'customerId'), is('value', `"${customerIdOf(round * 997)}"`))(readModel),
+    'variables with a name and a part of a value': variables(is('name', 'email'), compared('value', '$like', '*grevy*')),
     'variables of a scope': ofInstance((key) => list('variables', [is('scopeKey', key)])),
     'variables of an instance': ofInstance((key) => list('variables', [is('processInstanceKey', key)])),
     'message subscriptions': list('message-subscriptions', []),

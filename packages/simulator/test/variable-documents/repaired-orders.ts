@@ -65,6 +65,8 @@ call('POST /grevy/incidents/{incidentKey}/correction', `${failure}.incident.0`, 
     { path: 'items', unset: true, scopeKey: corrected.key },
   ],
 });
+call('PATCH /jobs/{jobKey}', corrected.job, { changeset: { retries: 1 } });
+call('POST /incidents/{incidentKey}/resolution', `${failure}.incident.0`);
 add({ kind: 'restart', isKilled: true });
 call('POST /process-instances/{processInstanceKey}/migration', migrated.key, {
   targetProcessDefinitionKey: `${deploy(2)}.processDefinition.0`,
@@ -72,8 +74,11 @@ call('POST /process-instances/{processInstanceKey}/migration', migrated.key, {
 });
 call('POST /jobs/{jobKey}/completion', migrated.job, { variables: { total: 0, iban: 'DE89370400440532013000' } });
 for (const { key } of [restarted, erased]) call('POST /process-instances/{processInstanceKey}/cancellation', key);
-call(`${OWN}/restart`, restarted.key);
 call('POST /jobs/{jobKey}/completion', `${call('POST /jobs/{jobKey}/completion', completed.job)}.job.0`);
+for (const action of ['restart-dry-run', 'restart']) {
+  call(`${OWN}/${action}`, restarted.key);
+  call(`${OWN}/${action}`, completed.key, { from: 'BEGINNING' });
+}
 call(`${OWN}/erasure`, erased.key);
 readEverything();
 
