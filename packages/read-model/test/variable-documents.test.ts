@@ -44,6 +44,7 @@ const STRINGS = ['', '5', '-7', 'A', 'A-1', 'A-10', 'A 1', 'A"\\', 'é', '\uff08
 const LONG_STRINGS = [LONG, `${LONG}x`, `${LONG}xy`, `${LONG}xz`, 'y'.repeat(1_500), 'z'.repeat(9_000)];
 const VALUES = [...NUMBERS, ...STRINGS, ...LONG_STRINGS, true, null, [5, 'A'], { n: 5, s: 'A-1' }];
 const PATTERNS = ['A*', 'A-1*', '*1', '5*', '?', 'é*', '😀*', '\ud83d*', `${LONG}x*`, '*'];
+const PARTS = ['*-1*', '*xy*', '*é*', '*😀*', '*"*', '*\\\\*', '*.5*', '*5?'];
 
 function chooser(seed: number) {
   const random = seededRandom(seed);
@@ -64,14 +65,14 @@ function chooser(seed: number) {
         operator: one(['$in', '$notIn']),
         value: some(VALUES, one([4, 60])).map((each) => JSON.stringify(each)),
       },
-      { operator: '$like', value: one(['"', '']) + one(PATTERNS) },
+      { operator: '$like', value: one([one(['"', '']) + one(PATTERNS), one(PARTS)]) },
       { operator: '$exists', value: roll(2) === 0 },
     ]);
   const scalar = () => String(one([...NUMBERS, ...STRINGS, ...LONG_STRINGS]));
   const ofText = () =>
     one([
       { operator: '$eq', value: scalar() },
-      { operator: '$like', value: one(PATTERNS) },
+      { operator: '$like', value: one([...PATTERNS, ...PARTS]) },
     ]);
   const ofOrder = () => ({ operator: one(['$gt', '$gte', '$lt', '$lte']), value: scalar() });
   const byVariable = (): Filter => ({ kind: 'variable', name: one(NAMES), comparison: ofJson() });

@@ -25,8 +25,8 @@ export interface Searchable {
     ((database: Database, entity: Searchable, filter: Filter) => readonly Searchable[]) | undefined;
   /** The FROM clause of a part, which calls its rows by the name `table`. */
   readonly from?: Condition;
-  /** For a part whose keys have no index: an indexed column that rises with the key, and is less than `size` below it. */
-  readonly keyGroups?: { readonly column: string; readonly size: number };
+  /** For a part whose keys have no index: an indexed column that rises with the key, and how far it may be from it. */
+  readonly keyGroups?: { readonly column: string; readonly maxBelow: number; readonly maxAbove: number };
   /** If `table` does not have all rows, returns the FROM clause for those whose keys a query selects as `wanted`. */
   readonly withKeys?: (keys: string) => string;
   /** Where to find a row's tenant. Undefined if rows belong to no single tenant. */

@@ -1,5 +1,5 @@
 /** The searchable fields of variables. */
-import { MAX_PAGES_OF_RARE_NAME, MEMBERS_PER_DOCUMENT } from '../../limits.js';
+import { MAX_PAGES_OF_RARE_NAME } from '../../limits.js';
 import type { Comparison, Filter, Json, Query } from '../../query.js';
 import { columnAtEnd, existedAtEnd, wholeValueAtEnd } from '../../search/ended-task-variables.js';
 import { boolean, type Field, key, keyLiteral, text } from '../../search/field.js';
@@ -16,6 +16,8 @@ import { expectScan } from '../../storage/long-search.js';
 import type { Database } from '../../storage/sqlite.js';
 import { inAnyBlock } from '../../storage/value-blocks.js';
 import {
+  BY_BLOCK,
+  BY_DOCUMENT,
   MEMBERS,
   membersWithin,
   PAGES_OF_NAMES,
@@ -98,9 +100,11 @@ function partsOfSearch(database: Database, entity: Searchable, filter: Filter): 
   const all = partIn({ sql: `${MEMBERS} variables`, parameters: [] });
   if (isWithinInstances(filters) || comparisonsOf(filters, 'effectiveIn').length > 0) return [rows, all];
   const { ranges, substrings } = join(comparisonsOf(filters, 'value').map(valueCondition), 'AND');
-  if ((ranges ?? substrings) !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name)))
-    return [rows, ...membersWithin({ ranges, substrings }).map(partIn)];
-  return [rows, { ...all, keyGroups: { column: 'documentKey', size: MEMBERS_PER_DOCUMENT } }];
+  if ((ranges ?? substrings) !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name))) {
+    const [indexed, unindexed] = membersWithin({ ranges, substrings });
+    return [rows, { ...partIn(indexed), keyGroups: BY_BLOCK }, partIn(unindexed)];
+  }
+  return [rows, { ...all, keyGroups: BY_DOCUMENT }];
 }
 
 const NAME = text({ column: 'name', table: 'names', key: 'id', of: 'name' });

@@ -73,6 +73,10 @@ function membersOfDocuments(documents: string, condition = 'true'): string {
 /** All members. The columns `instance` and `documentKey` are indexed, but `key` is not. */
 export const MEMBERS = membersOfDocuments('variableDocuments d');
 
+/** The indexed columns that rise with the keys of members: one of `MEMBERS`, and one of the members in the pages. */
+export const BY_DOCUMENT = { column: 'documentKey', maxBelow: MEMBERS_PER_DOCUMENT, maxAbove: 0 };
+export const BY_BLOCK = { column: 'block', maxBelow: MEMBERS_PER_DOCUMENT, maxAbove: KEYS_PER_PARTITION };
+
 /** The documents `d` that follow the last block of their partition, and so are in no page of the index yet. */
 export const UNINDEXED_DOCUMENTS = `partitions t CROSS JOIN variableDocuments d ON d.key < (t.id + 1) * ${KEYS_PER_PARTITION}
   AND d.key > max(t.id * ${KEYS_PER_PARTITION}, coalesce((SELECT max(block) FROM valueBlocks WHERE block < (t.id + 1) * ${KEYS_PER_PARTITION}), 0))`;
@@ -188,9 +192,11 @@ export function membersWithin({
   // An entry has the whole of a short value, so a condition on the value is tested before the document is read.
   const value = `iif(length(e.value) < ${INDEXED_VALUE_LENGTH}, e.value,
     (SELECT x.texts ->> ${index} FROM variableDocuments x WHERE x.key = ${documentKey}))`;
+  // Most pages that span a value do not have it, and SQLite finds that out faster than a call of JavaScript does.
   const pages = `valuePages p INDEXED BY valuePagesByValue CROSS JOIN json_each(membersInPage(p.entries, ?)) e
     CROSS JOIN variableDocuments d ON d.key = ${documentKey}
-    WHERE p.isNumeric = ${Number(isNumericRange)} AND ${anyRange('+p.lastEntry >= ? AND p.firstEntry < ?')}`;
+    WHERE p.isNumeric = ${Number(isNumericRange)} AND ${anyRange('+p.lastEntry >= ? AND p.firstEntry < ?')}
+    AND ${anyRange('instr(p.entries, ?)')}`;
   // Numeric entries do not have the text of their value.
   const selection: EntrySelection = { ranges: exact, substrings: isNumericRange ? undefined : substrings };
   // A document is parsed only if it has one of the substrings, or else if one of its texts begins as the values in a range do.
@@ -202,7 +208,7 @@ export function membersWithin({
   return [
     {
       sql: `${members(index, 'p.name', pages, { block: 'p.block', ...(!isNumericRange && { value }) })} variables`,
-      parameters: [JSON.stringify(selection), ...compared.flat()],
+      parameters: [JSON.stringify(selection), ...compared.flat(), ...compared.map(beginningOf)],
     },
     {
       sql: `${membersOfDocuments(UNINDEXED_DOCUMENTS, hasPart)} variables`,
