@@ -224,7 +224,10 @@ export function questionsAbout(file, size) {
     'variables with a frequent name and value': variables(is('name', 'country'), is('value', '"CH"')),
     'variables with a name and a random ID': (readModel, round) =>
       variables(is('name', 'customerId'), is('value', `"${customerIdOf(round * 997)}"`))(readModel),
-    'variables with a name and a part of a value': variables(is('name', 'email'), compared('value', '$like', '*grevy*')),
+    'variables with a name and a part of a value': variables(
+      is('name', 'email'),
+      compared('value', '$like', '*grevy*'),
+    ),
     'variables of a scope': ofInstance((key) => list('variables', [is('scopeKey', key)])),
     'variables of an instance': ofInstance((key) => list('variables', [is('processInstanceKey', key)])),
     'message subscriptions': list('message-subscriptions', []),

@@ -134,7 +134,9 @@ it('has the same content in its index, wherever the blocks end', () => {
   for (const other of others) expect(indexContent(other)).toEqual(content);
   database.exec(`DELETE FROM variableDocuments WHERE key = ${keyOf(1, 3)}`);
   others[1].exec(`DELETE FROM variableDocuments WHERE key = ${keyOf(1, 3)}`);
-  expect(indexContent(database), 'an entry that has outlived its document').not.toEqual(indexContent(others[1]));
+  expect(indexContent(database), 'an entry that has outlived its document').not.toEqual(
+    indexContent(others[1]),
+  );
 });
 
 it('accepts the file of a release that has no documents', () => {

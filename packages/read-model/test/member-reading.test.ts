@@ -27,27 +27,50 @@ const evenInstances = [1, 2].flatMap((partitionId) => {
   }).filter((_, index) => index % 2 === 0);
 });
 
-const like = (operator: string, value: string) => variablesLike(database, { kind: 'variable', name: 'a', comparison: { operator, value } });
+const like = (operator: string, value: string) =>
+  variablesLike(database, { kind: 'variable', name: 'a', comparison: { operator, value } });
 const rowsOf = ({ sql, parameters }) => database.prepare(sql).all(...parameters);
 
-it.for(['ASC', 'DESC'] as const)('finds the first owners of a frequent value in few blocks, in the order %s', (direction) => {
-  const sign = direction === 'ASC' ? 1 : -1;
-  const first = (keys: number[]) => keys.toSorted((one, other) => sign * (one - other)).slice(0, 60);
-  const bounds = [0, ...[1, 2].flatMap((id) => [5, 1_000, 1_010, 25_015, 50_100].map((n) => makeKey(id, n))), 2 ** 53 - 1];
-  for (const lowest of bounds) {
-    for (const highest of bounds) {
-      const owners = selectFirstOwners(like('$eq', '"even"'), [lowest, highest], direction, 60);
-      const found = withinRows(50, () => rowsOf(owners))?.map(({ instance }) => instance);
-      expect(found && first(found), `${lowest} to ${highest}`).toEqual(first(evenInstances.filter((key) => key >= lowest && key <= highest)));
+it.for(['ASC', 'DESC'] as const)(
+  'finds the first owners of a frequent value in few blocks, in the order %s',
+  (direction) => {
+    const sign = direction === 'ASC' ? 1 : -1;
+    const first = (keys: number[]) => keys.toSorted((one, other) => sign * (one - other)).slice(0, 60);
+    const bounds = [
+      0,
+      ...[1, 2].flatMap((id) => [5, 1_000, 1_010, 25_015, 50_100].map((n) => makeKey(id, n))),
+      2 ** 53 - 1,
+    ];
+    for (const lowest of bounds) {
+      for (const highest of bounds) {
+        const owners = selectFirstOwners(like('$eq', '"even"'), [lowest, highest], direction, 60);
+        const found = withinRows(50, () => rowsOf(owners))?.map(({ instance }) => instance);
+        expect(found && first(found), `${lowest} to ${highest}`).toEqual(
+          first(evenInstances.filter((key) => key >= lowest && key <= highest)),
+        );
+      }
     }
-  }
-});
+  },
+);
 
-it.for(['ASC', 'DESC'])('reads few blocks for a page of variables with a frequent value, in the order %s', (order) => {
-  const filter = { kind: 'all', filters: [field('name', 'a'), compared('value', { operator: '$eq', value: '"even"' })] };
-  const query = { filter, sort: [{ field: 'variableKey', order }], page: { kind: 'offset', from: 0, limit: 5 }, maxTotal: 10 };
-  expect(withinRows(2_000, () => search(database, ENTITIES.variables, query, FULL_ACCESS))?.items).toHaveLength(5);
-});
+it.for(['ASC', 'DESC'])(
+  'reads few blocks for a page of variables with a frequent value, in the order %s',
+  (order) => {
+    const filter = {
+      kind: 'all',
+      filters: [field('name', 'a'), compared('value', { operator: '$eq', value: '"even"' })],
+    };
+    const query = {
+      filter,
+      sort: [{ field: 'variableKey', order }],
+      page: { kind: 'offset', from: 0, limit: 5 },
+      maxTotal: 10,
+    };
+    expect(
+      withinRows(2_000, () => search(database, ENTITIES.variables, query, FULL_ACCESS))?.items,
+    ).toHaveLength(5);
+  },
+);
 
 it('counts the entries that a pattern passes, although none matches', () => {
   const members = selectMembersByValue('key', like('$like', '*none*'));

@@ -4,7 +4,14 @@
  * middle checkpoint.
  */
 import { keyToText, type AnyRecord } from '@grevy/protocol';
-import { INDEX_TABLES, indexContent, openDatabase, Projection, VARIABLE_TABLES, type Database } from '@grevy/read-model';
+import {
+  INDEX_TABLES,
+  indexContent,
+  openDatabase,
+  Projection,
+  VARIABLE_TABLES,
+  type Database,
+} from '@grevy/read-model';
 
 /**
  * The tables that may legitimately differ between replicas. `actors` lacks a variable's author if a replica was interrupted
@@ -76,7 +83,9 @@ function project(
 }
 
 function hasHistoryOf(database: Database, processInstanceKey: number): boolean {
-  const parts = [...VARIABLE_TABLES, 'elementInstances', 'jobs'].map((table) => `SELECT 1 FROM ${table} WHERE instance = ?1`);
+  const parts = [...VARIABLE_TABLES, 'elementInstances', 'jobs'].map(
+    (table) => `SELECT 1 FROM ${table} WHERE instance = ?1`,
+  );
   const rows = ['SELECT 1 FROM processInstances WHERE key = ?1', ...parts].join(' UNION ALL ');
   return database.prepare(rows).get(processInstanceKey) !== undefined;
 }

@@ -22,7 +22,10 @@ import { REPAIRED_ORDERS, UNCHANGED_WORDS } from './variable-documents/repaired-
 import { Witness } from './variable-documents/witness.js';
 
 const FIRST_SEED = Number(process.env.GREVY_FIRST_SEED ?? 1);
-const SEEDS = Array.from({ length: Number(process.env.GREVY_RANDOM_RUNS ?? 3) }, (_, index) => FIRST_SEED + index);
+const SEEDS = Array.from(
+  { length: Number(process.env.GREVY_RANDOM_RUNS ?? 3) },
+  (_, index) => FIRST_SEED + index,
+);
 const MASKS = ['iban', 'key', 'claimId', 'taskContext*'];
 
 interface Run {
@@ -36,7 +39,13 @@ type Start = (oracles: readonly CreateOracle[]) => Promise<Exploration>;
 /** Runs a scenario with documents, repeats it without them, and expects that both witnesses have seen the same. */
 async function compare(start: Start, oraclesOf: OraclesOf) {
   const [own, other] = [0, 1].map(() => ({ witness: new Witness(), histories: new CrashingHistories() }));
-  const allOf = (run: Run) => [errorsOracle, run.witness.oracle, run.histories.oracle, ...oraclesOf(run), scrubOf(run)];
+  const allOf = (run: Run) => [
+    errorsOracle,
+    run.witness.oracle,
+    run.histories.oracle,
+    ...oraclesOf(run),
+    scrubOf(run),
+  ];
 
   const { scenario, finding, roundTrips } = await start(allOf(own));
   const repeated = await withoutDocuments(() => repeatScenario(scenario, allOf(other)));
@@ -51,14 +60,19 @@ async function compare(start: Start, oraclesOf: OraclesOf) {
 }
 
 /** The scrub notices values that are left in the index, which no search shows. */
-const scrubOf = ({ histories }: Run): CreateOracle => () => ({
-  conclude() {
-    for (const database of new Set(histories.projections.map(({ tables }) => tables.database)))
-      expect(findsDamage(database)).toBe(false);
-  },
-});
+const scrubOf =
+  ({ histories }: Run): CreateOracle =>
+  () => ({
+    conclude() {
+      for (const database of new Set(histories.projections.map(({ tables }) => tables.database)))
+        expect(findsDamage(database)).toBe(false);
+    },
+  });
 
-const repeating = (scenario: Scenario): Start => (oracles) => repeatScenario(scenario, oracles);
+const repeating =
+  (scenario: Scenario): Start =>
+  (oracles) =>
+    repeatScenario(scenario, oracles);
 
 const withMasks = (scenario: Scenario): Scenario => ({
   ...scenario,
@@ -81,7 +95,8 @@ let postgres: PostgresServer | undefined;
 afterAll(() => postgres?.stop());
 
 const everyStepSucceeds: CreateOracle = () => ({
-  afterCall: ({ request, response }) => expect(response, request.operation).toMatchObject({ isSuccess: true }),
+  afterCall: ({ request, response }) =>
+    expect(response, request.operation).toMatchObject({ isSuccess: true }),
 });
 
 const SCENARIOS = [
@@ -91,74 +106,91 @@ const SCENARIOS = [
     isWritten: true,
     start: (oracles) => repeatScenario(REPAIRED_ORDERS, [...oracles, everyStepSucceeds]),
   },
-  ...SEEDS.map((seed) => ({ name: `seed ${seed}`, seed, isWritten: false, start: (oracles) => explore(seed, oracles) })),
+  ...SEEDS.map((seed) => ({
+    name: `seed ${seed}`,
+    seed,
+    isWritten: false,
+    start: (oracles) => explore(seed, oracles),
+  })),
 ];
 
-describe.each(SCENARIOS)('given $name, then nobody can tell whether variables are documents', ({ seed, isWritten, start }) => {
-  beforeEach(() => fixRandomness(seed));
-  let plain: ReturnType<typeof compare> | undefined;
-  const comparePlain = () => (plain ??= compare(start, ({ witness }) => [replayOracle, witness.searches]));
+describe.each(SCENARIOS)(
+  'given $name, then nobody can tell whether variables are documents',
+  ({ seed, isWritten, start }) => {
+    beforeEach(() => fixRandomness(seed));
+    let plain: ReturnType<typeof compare> | undefined;
+    const comparePlain = () => (plain ??= compare(start, ({ witness }) => [replayOracle, witness.searches]));
 
-  test('by responses, searches and records', async () => {
-    const { witness, histories, scenario } = await comparePlain();
+    test('by responses, searches and records', async () => {
+      const { witness, histories, scenario } = await comparePlain();
 
-    expect(histories.crashCount).toBeGreaterThan(0);
-    if (!isWritten) return;
-    expect(scenario.steps).toHaveLength(REPAIRED_ORDERS.steps.length);
-    expect([witness.documentCount, histories.blockCount].map((count) => count > 2)).toEqual([true, true]);
-  });
-
-  test('with masks', async () => {
-    const { scenario, witness: searched } = await comparePlain();
-
-    const { witness } = await compare(repeating(withMasks(scenario)), () => [searched.repeatedSearches]);
-
-    if (isWritten) expect(witness.seen.join()).toContain(`Pay to ${HIDDEN_TEXT}`);
-  });
-
-  test('after retention', async () => {
-    const { scenario, witness: searched } = await comparePlain();
-    let removals = 0;
-    const retentionOf = ({ histories }: Run): CreateOracle => (product) => ({
-      async inspect() {
-        await product.advance(10);
-        for (const projection of histories.projections) removals += expire(projection, product.nowMs);
-      },
+      expect(histories.crashCount).toBeGreaterThan(0);
+      if (!isWritten) return;
+      expect(scenario.steps).toHaveLength(REPAIRED_ORDERS.steps.length);
+      expect([witness.documentCount, histories.blockCount].map((count) => count > 2)).toEqual([true, true]);
     });
 
-    await compare(repeating(scenario), (run) => [retentionOf(run), searched.repeatedSearches]);
+    test('with masks', async () => {
+      const { scenario, witness: searched } = await comparePlain();
 
-    if (isWritten) expect(removals).toBeGreaterThan(0);
-  });
+      const { witness } = await compare(repeating(withMasks(scenario)), () => [searched.repeatedSearches]);
 
-  test.skipIf(!hasPostgres)('in PostgreSQL', async () => {
-    const { scenario } = await comparePlain();
-    postgres ??= await startPostgres('admin', 'secret', 'localhost');
-    const url = `postgresql://admin:secret@127.0.0.1:${postgres.port}/postgres`;
-    const exportOf = ({ witness, histories }: Run): CreateOracle => () => {
-      const opened = PostgresqlCopy.open(url, MASKS);
-      return {
-        async inspect() {
-          const copy = await opened;
-          await copy.catchUp(histories.projections);
-          witness.seen.push(...(await copy.rows()));
-        },
-        close: async () => (await opened).close(),
-      };
-    };
+      if (isWritten) expect(witness.seen.join()).toContain(`Pay to ${HIDDEN_TEXT}`);
+    });
 
-    const { witness } = await compare(repeating(scenario), (run) => [exportOf(run)]);
+    test('after retention', async () => {
+      const { scenario, witness: searched } = await comparePlain();
+      let removals = 0;
+      const retentionOf =
+        ({ histories }: Run): CreateOracle =>
+        (product) => ({
+          async inspect() {
+            await product.advance(10);
+            for (const projection of histories.projections) removals += expire(projection, product.nowMs);
+          },
+        });
 
-    const variables = witness.seen.filter((line) => line.startsWith('variables '));
-    if (isWritten) for (const text of [...UNCHANGED_WORDS, `Pay to ${HIDDEN_TEXT}`]) expect(variables.join()).toContain(text);
-  });
-});
+      await compare(repeating(scenario), (run) => [retentionOf(run), searched.repeatedSearches]);
+
+      if (isWritten) expect(removals).toBeGreaterThan(0);
+    });
+
+    test.skipIf(!hasPostgres)('in PostgreSQL', async () => {
+      const { scenario } = await comparePlain();
+      postgres ??= await startPostgres('admin', 'secret', 'localhost');
+      const url = `postgresql://admin:secret@127.0.0.1:${postgres.port}/postgres`;
+      const exportOf =
+        ({ witness, histories }: Run): CreateOracle =>
+        () => {
+          const opened = PostgresqlCopy.open(url, MASKS);
+          return {
+            async inspect() {
+              const copy = await opened;
+              await copy.catchUp(histories.projections);
+              witness.seen.push(...(await copy.rows()));
+            },
+            close: async () => (await opened).close(),
+          };
+        };
+
+      const { witness } = await compare(repeating(scenario), (run) => [exportOf(run)]);
+
+      const variables = witness.seen.filter((line) => line.startsWith('variables '));
+      if (isWritten)
+        for (const text of [...UNCHANGED_WORDS, `Pay to ${HIDDEN_TEXT}`])
+          expect(variables.join()).toContain(text);
+    });
+  },
+);
 
 describe.each(SEEDS)('given seed %i, then nobody can tell whether variables are documents', (seed) => {
   beforeEach(() => fixRandomness(seed));
 
   test('by exporting instances and importing them', async () => {
-    const { roundTrips } = await compare((oracles) => exploreRoundTrips(seed, oracles), () => []);
+    const { roundTrips } = await compare(
+      (oracles) => exploreRoundTrips(seed, oracles),
+      () => [],
+    );
 
     expect(roundTrips).toHaveLength(3);
   });
@@ -170,15 +202,17 @@ describe.each(SEEDS)('given seed %i, then nobody can tell whether variables are 
 
 test('given a damaged value, then the scrub finds it and the same variables are salvaged, also after the last block', async () => {
   fixRandomness(0);
-  const damageOf = ({ witness, histories }: Run): CreateOracle => () => ({
-    async conclude() {
-      for (const word of UNCHANGED_WORDS) {
-        const outcome = await outcomeOfDamage(histories.projections[0].tables.database, word);
-        expect(outcome.isFound, word).toBe(true);
-        witness.see(outcome);
-      }
-    },
-  });
+  const damageOf =
+    ({ witness, histories }: Run): CreateOracle =>
+    () => ({
+      async conclude() {
+        for (const word of UNCHANGED_WORDS) {
+          const outcome = await outcomeOfDamage(histories.projections[0].tables.database, word);
+          expect(outcome.isFound, word).toBe(true);
+          witness.see(outcome);
+        }
+      },
+    });
 
   await compare(repeating(REPAIRED_ORDERS), (run) => [damageOf(run)]);
 });

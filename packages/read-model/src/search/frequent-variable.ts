@@ -150,7 +150,8 @@ function read(list: InstanceList, range: KeyRange, count: number): Part {
 function ownersWithin(list: InstanceList, range: KeyRange, count: number): Condition {
   const { database, variable, isDescending } = list;
   const bound = variable.isWholeValue === true ? undefined : boundOf(list, range, count);
-  const narrowed: KeyRange = bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
+  const narrowed: KeyRange =
+    bound === undefined ? range : isDescending ? [bound, range[1]] : [range[0], bound];
   const within = join([variable, { sql: 'instance BETWEEN ? AND ?', parameters: narrowed }], 'AND');
   const rows = `SELECT instance FROM ${rowsByValue()} WHERE ${IS_PASSED} AND ${within.sql}`;
   // Choose the direction in which the index is read. Forwards is faster on disk, so it is used if the key range was narrowed to

@@ -32,7 +32,8 @@ export function keysOf(
 ): SortedKey[] {
   const [first] = order;
   const groups = keyGroups && first && isKey(first, table) ? [{ ...first, value: keyGroups.column }] : [];
-  const slack = first?.isDescending === true ? (keyGroups?.maxAbove ?? 0) + 1 : -(keyGroups?.maxBelow ?? 0) - 1;
+  const slack =
+    first?.isDescending === true ? (keyGroups?.maxAbove ?? 0) + 1 : -(keyGroups?.maxBelow ?? 0) - 1;
   const isNearStart =
     groups.length > 0 && typeof start?.[0] === 'number' ? behind(groups, [start[0] + slack]) : ALWAYS;
   const { sql, parameters } = join(

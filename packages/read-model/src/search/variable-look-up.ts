@@ -107,7 +107,12 @@ function foundVariables(keys: Condition, variable: Condition): Condition {
 
 function indexedKeys(variable: Condition): Condition {
   const { ranges, substrings, isNumericRange = false } = variable;
-  const members = selectMembersByValue('key', { ...indexedPart(variable), ranges, substrings, isNumericRange });
+  const members = selectMembersByValue('key', {
+    ...indexedPart(variable),
+    ranges,
+    substrings,
+    isNumericRange,
+  });
   return unionOf(keysOfRows(variable), members);
 }
 

@@ -99,17 +99,24 @@ function isLike(pattern: string): Condition {
     const isLikeUnescaped = `instr(${value}, '\\uD') AND isLike(withoutSurrogateEscapes(${value}), ?)`;
     return { sql: `(${sql} OR ${isLikeUnescaped})`, parameters: [...parameters, pattern] };
   });
-  return join([begin === '' ? ALWAYS : beginsWith(begin), broad(containing(matches, [longestAscii(pattern)]))], 'AND');
+  return join(
+    [begin === '' ? ALWAYS : beginsWith(begin), broad(containing(matches, [longestAscii(pattern)]))],
+    'AND',
+  );
 }
 
 /** Returns the longest literal part of a pattern that is the same in every spelling of a JSON text. */
 function longestAscii(pattern: string): string {
-  return pattern.split(/[*?]|\\.?|[^ -~]/su).reduce((one, other) => (other.length > one.length ? other : one));
+  return pattern
+    .split(/[*?]|\\.?|[^ -~]/su)
+    .reduce((one, other) => (other.length > one.length ? other : one));
 }
 
 /** Notes that the JSON of every variable that meets a condition contains one of the texts. */
 export function containing(condition: Condition, texts: readonly string[] | undefined): Condition {
-  return texts === undefined || texts.length === 0 || texts.includes('') ? condition : { ...condition, substrings: texts.map(prefilterOf) };
+  return texts === undefined || texts.length === 0 || texts.includes('')
+    ? condition
+    : { ...condition, substrings: texts.map(prefilterOf) };
 }
 
 export function beginsWith(begin: string): Condition {

@@ -38,7 +38,10 @@ export class CrashingHistories {
         project.call(this, record);
       }),
       vi.spyOn(MemoryReadModel.prototype, 'apply').mockImplementation(function (record) {
-        applying = own.#histories.getOrInsertComputed(this, () => ({ projections: new Map(), unwritten: [] }));
+        applying = own.#histories.getOrInsertComputed(this, () => ({
+          projections: new Map(),
+          unwritten: [],
+        }));
         applying.unwritten.push(record);
         apply.call(this, record);
         applying = undefined;
@@ -69,7 +72,9 @@ export class CrashingHistories {
   #failToCommit(projection: Projection): void {
     if (projection.position === projection.writtenPosition) return;
     const { database } = projection.tables;
-    database.exec("CREATE TRIGGER crash BEFORE UPDATE ON partitions BEGIN SELECT RAISE(ABORT, 'crashed'); END");
+    database.exec(
+      "CREATE TRIGGER crash BEFORE UPDATE ON partitions BEGIN SELECT RAISE(ABORT, 'crashed'); END",
+    );
     try {
       projection.write();
     } catch (error) {
@@ -80,6 +85,9 @@ export class CrashingHistories {
   }
 
   #countBlocks({ tables: { database } }: Projection): void {
-    this.blockCount = Math.max(this.blockCount, database.prepare('SELECT count(*) AS n FROM valueBlocks').get().n);
+    this.blockCount = Math.max(
+      this.blockCount,
+      database.prepare('SELECT count(*) AS n FROM valueBlocks').get().n,
+    );
   }
 }

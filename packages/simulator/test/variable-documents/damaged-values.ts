@@ -37,7 +37,7 @@ export async function outcomeOfDamage(database: Database, word: string) {
 
 export function findsDamage(database: Database): boolean {
   try {
-    for (const pass = new ScrubPass(database); pass.step(); );
+    for (const pass = new ScrubPass(database); pass.step(););
     return false;
   } catch (error) {
     if (isDamage(error)) return true;

@@ -12,7 +12,10 @@ export function expire(projection: Projection, nowMs: number): number {
   for (let removed; (removed = removeExpired(projection, RETENTION, nowMs)); projection.write())
     count += Number(removed === 'instances');
   projection.write();
-  for (const pass of [new InstanceTrimming(projection, RETENTION).pass(nowMs), removeUnusedRows(projection, RETENTION, nowMs)]) {
+  for (const pass of [
+    new InstanceTrimming(projection, RETENTION).pass(nowMs),
+    removeUnusedRows(projection, RETENTION, nowMs),
+  ]) {
     for (const outcome of pass) {
       if (outcome === 'waiting') break;
       projection.write();

@@ -27,16 +27,21 @@ export class PostgresqlCopy {
   /** The first call copies the whole history, and later calls export its changes. */
   async catchUp(projections: readonly Projection[]): Promise<void> {
     for (const { partitionId, position, tables } of projections) {
-      const exporter = this.#exports.getOrInsertComputed(partitionId, () =>
-        new PartitionExport(new ChangeFeed(tables.database, partitionId), {
-          settings: this.settings,
-          log: () => undefined,
-          installationOfFirstPartition: () => this.#exports.get(1)?.feed.state()?.installation,
-        }));
+      const exporter = this.#exports.getOrInsertComputed(
+        partitionId,
+        () =>
+          new PartitionExport(new ChangeFeed(tables.database, partitionId), {
+            settings: this.settings,
+            log: () => undefined,
+            installationOfFirstPartition: () => this.#exports.get(1)?.feed.state()?.installation,
+          }),
+      );
       const role = { isLeader: true, logEnd: position, partitionCount: projections.length };
       while ((await exporter.step(async () => this.connection, role)) === 'more');
       if (exporter.exportedPosition !== position)
-        throw new Error(`Partition ${partitionId} is exported up to ${exporter.exportedPosition}, not ${position}.`);
+        throw new Error(
+          `Partition ${partitionId} is exported up to ${exporter.exportedPosition}, not ${position}.`,
+        );
       // The exporter itself does this only after some seconds of real time, and retention waits for it.
       exporter.feed.acknowledge(position, 'FOLLOWING');
     }

@@ -22,11 +22,21 @@ function add(step: Omit<Step, 'id'>): string {
 }
 
 const deploy = (version: number) =>
-  add({ kind: 'deploy', caller: ADMINISTRATOR, api: 'rest', files: [{ name: 'order.bpmn', text: model(version) }] });
+  add({
+    kind: 'deploy',
+    caller: ADMINISTRATOR,
+    api: 'rest',
+    files: [{ name: 'order.bpmn', text: model(version) }],
+  });
 
 function call(operation: string, key?: string, body: Json = {}): string {
   const [, name] = /\{(\w+)\}/.exec(operation) ?? [];
-  const request = { api: 'rest', operation, ...(name && { path: { [name]: key } }), ...(!operation.startsWith('GET') && { body }) };
+  const request = {
+    api: 'rest',
+    operation,
+    ...(name && { path: { [name]: key } }),
+    ...(!operation.startsWith('GET') && { body }),
+  };
   return add({ kind: 'call', caller: ADMINISTRATOR, request });
 }
 
@@ -55,8 +65,13 @@ const OWN = 'POST /grevy/process-instances/{processInstanceKey}';
 
 deploy(1);
 start({ ...order(0), reference: UNCHANGED_WORDS[0] });
-const [corrected, migrated, restarted, erased, completed] = [1, 2, 3, 4, 5].map((number) => start(order(number)));
-const failure = call('POST /jobs/{jobKey}/failure', corrected.job, { retries: 0, errorMessage: `Unknown: ${order(1).iban}` });
+const [corrected, migrated, restarted, erased, completed] = [1, 2, 3, 4, 5].map((number) =>
+  start(order(number)),
+);
+const failure = call('POST /jobs/{jobKey}/failure', corrected.job, {
+  retries: 0,
+  errorMessage: `Unknown: ${order(1).iban}`,
+});
 readEverything();
 
 call('POST /grevy/incidents/{incidentKey}/correction', `${failure}.incident.0`, {
@@ -72,8 +87,11 @@ call('POST /process-instances/{processInstanceKey}/migration', migrated.key, {
   targetProcessDefinitionKey: `${deploy(2)}.processDefinition.0`,
   mappingInstructions: [{ sourceElementId: 'check', targetElementId: 'check' }],
 });
-call('POST /jobs/{jobKey}/completion', migrated.job, { variables: { total: 0, iban: 'DE89370400440532013000' } });
-for (const { key } of [restarted, erased]) call('POST /process-instances/{processInstanceKey}/cancellation', key);
+call('POST /jobs/{jobKey}/completion', migrated.job, {
+  variables: { total: 0, iban: 'DE89370400440532013000' },
+});
+for (const { key } of [restarted, erased])
+  call('POST /process-instances/{processInstanceKey}/cancellation', key);
 call('POST /jobs/{jobKey}/completion', `${call('POST /jobs/{jobKey}/completion', completed.job)}.job.0`);
 for (const action of ['restart-dry-run', 'restart']) {
   call(`${OWN}/${action}`, restarted.key);
@@ -84,7 +102,12 @@ readEverything();
 
 add({ kind: 'restart', isKilled: false });
 for (const type of ['check', 'ship'])
-  call('POST /jobs/activation', undefined, { type, timeout: 60_000, maxJobsToActivate: 10, requestTimeout: -1 });
+  call('POST /jobs/activation', undefined, {
+    type,
+    timeout: 60_000,
+    maxJobsToActivate: 10,
+    requestTimeout: -1,
+  });
 start({ ...order(6), ...order(7), a: 1, b: 2, c: 3, d: 4 });
 start({ reference: UNCHANGED_WORDS[1], customer: { name: 'Bo' } });
 readEverything();

@@ -100,7 +100,10 @@ function partsOfSearch(database: Database, entity: Searchable, filter: Filter): 
   const all = partIn({ sql: `${MEMBERS} variables`, parameters: [] });
   if (isWithinInstances(filters) || comparisonsOf(filters, 'effectiveIn').length > 0) return [rows, all];
   const { ranges, substrings } = join(comparisonsOf(filters, 'value').map(valueCondition), 'AND');
-  if ((ranges ?? substrings) !== undefined || comparisonsOf(filters, 'name').some((name) => isRareName(database, name))) {
+  if (
+    (ranges ?? substrings) !== undefined ||
+    comparisonsOf(filters, 'name').some((name) => isRareName(database, name))
+  ) {
     const [indexed, unindexed] = membersWithin({ ranges, substrings });
     return [rows, { ...partIn(indexed), keyGroups: BY_BLOCK }, partIn(unindexed)];
   }

@@ -13,18 +13,24 @@ export function indexContent(database: Database): readonly string[] {
   const linesOf = (block: number, isNumeric: number, name: number, entries: readonly string[]) =>
     entries
       .map(parseEntry)
-      .map(({ beginning, distance, index }) => `${block - distance + index} ${name} ${isNumeric} ${beginning}`);
+      .map(
+        ({ beginning, distance, index }) => `${block - distance + index} ${name} ${isNumeric} ${beginning}`,
+      );
   const indexed = database
     .prepare<ValuePageRow>('SELECT * FROM valuePages')
     .all()
-    .flatMap(({ block, isNumeric, name, entries }) => linesOf(block, isNumeric, name, entries.split(LINE_BREAK)));
+    .flatMap(({ block, isNumeric, name, entries }) =>
+      linesOf(block, isNumeric, name, entries.split(LINE_BREAK)),
+    );
   const unindexed = database
     .prepare<StoredMembers>(`SELECT d.* FROM ${UNINDEXED_DOCUMENTS}`)
     .all()
     .flatMap((row) => {
       const collected = new BlockEntries(row.key);
       collected.add(membersOf(row));
-      return [...collected.sorted()].flatMap(({ isNumeric, name, entries }) => linesOf(row.key, isNumeric, name, entries));
+      return [...collected.sorted()].flatMap(({ isNumeric, name, entries }) =>
+        linesOf(row.key, isNumeric, name, entries),
+      );
     });
   return [...indexed, ...unindexed].sort();
 }

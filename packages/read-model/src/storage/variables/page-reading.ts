@@ -1,8 +1,20 @@
 /** The SQL function that selects entries from a page of the index of members. */
-import { ENTRIES_PER_ROW, INDEXED_VALUE_LENGTH, MEMBERS_PER_DOCUMENT, SKIPPED_CHARACTERS_PER_ROW } from '../../limits.js';
+import {
+  ENTRIES_PER_ROW,
+  INDEXED_VALUE_LENGTH,
+  MEMBERS_PER_DOCUMENT,
+  SKIPPED_CHARACTERS_PER_ROW,
+} from '../../limits.js';
 import { noteReadRows } from '../long-search.js';
 import type { Database } from '../sqlite.js';
-import { END_OF_VALUE, firstLineFrom, LINE_BREAK, lineAt, parseEntry, type ValueRange } from './page-entries.js';
+import {
+  END_OF_VALUE,
+  firstLineFrom,
+  LINE_BREAK,
+  lineAt,
+  parseEntry,
+  type ValueRange,
+} from './page-entries.js';
 
 export interface EntrySelection {
   readonly ranges: readonly ValueRange[];
@@ -17,14 +29,16 @@ export interface EntrySelection {
 export function addPageReading(database: Database): void {
   let last = { json: '', read: readerOf({ ranges: [], substrings: undefined }) };
   database.function('membersInPage', (page, json) => {
-    if (last.json !== json) last = { json: String(json), read: readerOf(JSON.parse(String(json)) as EntrySelection) };
+    if (last.json !== json)
+      last = { json: String(json), read: readerOf(JSON.parse(String(json)) as EntrySelection) };
     return last.read(String(page));
   });
 }
 
 function readerOf({ ranges, substrings }: EntrySelection): (page: string) => string {
   const disjoint = disjointRanges(ranges);
-  const entriesIn = substrings === undefined ? (lines: string) => lines.split(LINE_BREAK) : finderOf(substrings);
+  const entriesIn =
+    substrings === undefined ? (lines: string) => lines.split(LINE_BREAK) : finderOf(substrings);
   return (page) => {
     const found: string[] = [];
     let characters = 0;

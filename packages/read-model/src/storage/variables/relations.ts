@@ -141,7 +141,10 @@ export function selectMembersByValue(columns: string, variable: Condition): Cond
 }
 
 function selectFrom(columns: string, from: Condition, { sql, parameters }: Condition): Condition {
-  return { sql: `SELECT ${columns} FROM ${from.sql} WHERE ${sql}`, parameters: [...from.parameters, ...parameters] };
+  return {
+    sql: `SELECT ${columns} FROM ${from.sql} WHERE ${sql}`,
+    parameters: [...from.parameters, ...parameters],
+  };
 }
 
 /** The block in which the last document of the instances up to the key `?` is, or else a number above all blocks. */
@@ -166,7 +169,10 @@ export function selectFirstOwners(
   });
   const first = selectFrom('instance', indexed, within(`block BETWEEN ? AND ${LAST_BLOCK}`, lowest, highest));
   return unionOf(
-    { ...first, sql: `SELECT * FROM (${first.sql} ORDER BY block ${direction}, instance ${direction} LIMIT ${count})` },
+    {
+      ...first,
+      sql: `SELECT * FROM (${first.sql} ORDER BY block ${direction}, instance ${direction} LIMIT ${count})`,
+    },
     selectFrom('instance', unindexed, within('true')),
   );
 }

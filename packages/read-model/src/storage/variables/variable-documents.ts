@@ -117,9 +117,7 @@ export class VariableDocuments {
   /** Writes the changes. Must run inside a transaction, after whose commit the caller calls `written`. */
   write(): void {
     const database = this.#database;
-    this.#insertion.run(
-      this.#added.map((each) => ({ ...each, ...storedMembers(each) })),
-    );
+    this.#insertion.run(this.#added.map((each) => ({ ...each, ...storedMembers(each) })));
     removeMembers(database, this.#taken);
     if (this.#unindexedMembers >= this.sizes.membersPerBlock)
       writeBlock(database, read(database, UNINDEXED, this.partitionId), this.sizes.pageLength);
