@@ -49,7 +49,7 @@ export class PostgresqlCopy {
 
   async rows(): Promise<readonly string[]> {
     const selects = Object.keys(HISTORY_TABLES).map(
-      (table) => `SELECT '${table} ' || to_jsonb(t) AS line FROM ${this.settings.schema}.${table} t`,
+      (table) => `SELECT '${table} ' || to_jsonb(t)::text AS line FROM ${this.settings.schema}.${table} t`,
     );
     const rows = await this.connection.query<{ line: string }>(`${selects.join(' UNION ALL ')} ORDER BY 1`);
     return rows.map(({ line }) => line);
