@@ -177,7 +177,7 @@ describe.each(SCENARIOS)(
 
       const variables = witness.seen.filter((line) => line.startsWith('variables '));
       if (isWritten)
-        for (const text of [...UNCHANGED_WORDS, `Pay to ${HIDDEN_TEXT}`])
+        for (const text of [...UNCHANGED_WORDS, '"name": "note", "value": null'])
           expect(variables.join()).toContain(text);
     });
   },
