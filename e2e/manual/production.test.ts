@@ -104,7 +104,8 @@ it('has settings without a warning on each machine', async () => {
 });
 
 it('rejects a server.port of Zeebe 8.3 instead of moving that port', async () => {
-  const command = 'unset MANAGEMENT_SERVER_PORT GREVY_REST_PORT; SERVER_PORT=9700 grevy config';
+  // The test's own addresses would say which port is meant.
+  const command = 'unset ${!MANAGEMENT_SERVER_*} GREVY_REST_PORT; SERVER_PORT=9700 grevy config';
 
   expect(await brokers[0].type(command)).toMatchObject({
     exitCode: 2,
