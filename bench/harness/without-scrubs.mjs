@@ -16,8 +16,8 @@ async function completions(managementAddresses) {
 }
 
 /**
- * Measures once the first scrubs have ended, and again if another one has ended meanwhile. A release before 1.6 does not report
- * its scrubs, and is measured at once. So is any server with AWAIT_SCRUBS=false.
+ * Measures once the first scrubs have ended, and again if another one has ended meanwhile. With AWAIT_SCRUBS=false, the
+ * server is measured at once.
  */
 export async function withoutScrubs(managementAddresses, measure) {
   if (process.env.AWAIT_SCRUBS === 'false') return measure();

@@ -74,8 +74,8 @@ async function inspect(file: string, options: FileOptions) {
       // The file may be behind the exporter, because a power cut can lose the last transactions or an operator can restore an
       // older copy.
       const isAheadOfFile = exported > position;
-      // The log may no longer have the records that follow the exporter's position. That happens if a release before 1.6 ran with
-      // the read model switched off, because it kept the old position while the log was compacted.
+      // The log may no longer have the records that follow the exporter's position. A stored position may date from before
+      // a time in which the read model was switched off and the log was compacted.
       const isBehindLog = exported + 1 < ((await firstPosition?.(partitionId)) ?? 0);
       // The exporter's ID is derived from the database file's identity. Resetting that identity therefore makes the exporter read
       // the log from the beginning.

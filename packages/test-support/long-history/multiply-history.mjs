@@ -9,6 +9,7 @@ import { Usage } from '../../read-model/dist/entities/usage/row.js';
 import { FINISHED_HOURS, MAX_VALUE_PAGE_LENGTH, MEMBERS_PER_BLOCK } from '../../read-model/dist/limits.js';
 import { HOUR_MS, KEYS_PER_PARTITION } from '../../read-model/dist/storage/column-values.js';
 import { withDatabase } from '../../read-model/dist/storage/open-database.js';
+import { storedMembers } from '../../read-model/dist/storage/variables/stored-document.js';
 import { writeBlock } from '../../read-model/dist/storage/variables/value-pages.js';
 import { COUNTED_COLUMNS, INSTANCE_OF, REPEATED_COUNTERS, VALUE_COLUMNS } from './case-tables.mjs';
 import { markerOf, randomSalts, withSalt } from './random-words.mjs';
@@ -172,6 +173,7 @@ function copyOf({ name, counted, times, values }, column, { lowest }, decisions)
 function indexDocuments(database) {
   database.exec('DELETE FROM valuePages; DELETE FROM valueBlocks');
   const partitionOf = (key) => Math.floor(key / KEYS_PER_PARTITION);
+  const setChecksum = database.prepare('UPDATE variableDocuments SET checksum = ? WHERE key = ?');
   let [documents, members] = [[], 0];
   for (const { key, names, texts } of database
     .prepare('SELECT * FROM variableDocuments ORDER BY key')
@@ -181,6 +183,7 @@ function indexDocuments(database) {
       [documents, members] = [[], 0];
     }
     documents.push({ key, names: JSON.parse(names), texts: JSON.parse(texts) });
+    setChecksum.run(storedMembers(documents.at(-1)).checksum, key);
     members += documents.at(-1).names.length;
   }
   writeBlock(database, documents, MAX_VALUE_PAGE_LENGTH);

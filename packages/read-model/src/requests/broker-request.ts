@@ -1,6 +1,6 @@
 /**
- * The format of a request to another broker's read model. `tenantIds` must stay where older brokers expect it, or they would
- * return the data of all tenants. If the caller's permissions restrict a request, it is wrapped in a request of the kind
+ * The format of a request to another broker's read model. `tenantIds` must stay where the previous release expects it, or its
+ * brokers would return the data of all tenants. If the caller's permissions restrict a request, it is wrapped in a request of the kind
  * `narrowed`. Masking rules are not sent, because the gateway masks the merged result.
  */
 import { type Access, isPermitted, type Permission, withoutMasks } from '@grevy/protocol';

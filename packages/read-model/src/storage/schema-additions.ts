@@ -186,7 +186,7 @@ CREATE TABLE IF NOT EXISTS instanceRestarts (
 );
 CREATE INDEX IF NOT EXISTS restartsBySource ON instanceRestarts (source);
 
--- The links of the restarted instances that have left the history. Those that a release before 1.7 has removed are missing.
+-- The links of the restarted instances that have left the history. Those that left before this table existed are missing.
 CREATE TABLE IF NOT EXISTS removedRestarts (instance INTEGER PRIMARY KEY, source INTEGER NOT NULL, point INTEGER NOT NULL);
 CREATE INDEX IF NOT EXISTS removedRestartsBySource ON removedRestarts (source);
 

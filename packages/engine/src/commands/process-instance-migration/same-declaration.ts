@@ -1,6 +1,6 @@
 /**
  * Compares two values of a model property, ignoring how their expressions are formatted (spec 30 §8.6). It compares the texts
- * that declared-properties.ts produces, because element instances have stored them in that form since 1.5.
+ * that declared-properties.ts produces, because element instances store them in that form.
  */
 import { isSameExpression, readExpression } from '@grevy/feel/syntax';
 import type { Declaration } from './declared-properties.js';

@@ -1,4 +1,4 @@
-/** Finds the deadlocked process instances in a database file from a release before 1.4. */
+/** Finds the deadlocked process instances in a database file that was written without their detection. */
 import { makeKey, MAX_KEY_COUNTER } from '@grevy/protocol';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { SCOPES_PER_DEADLOCK_SCAN } from '../../limits.js';

@@ -18,7 +18,7 @@ export function fillInStart(
   startedMs: number,
 ): void {
   // Replace a stored start time if it is missing (0) or later than the new one. A later time may be just the time of the import,
-  // which release 1.0.0 stored when the start was unknown.
+  // which history below feature level 6 has if the start was unknown.
   const replaces = (storedMs: number): boolean => startedMs > 0 && (storedMs === 0 || startedMs < storedMs);
   tables.changes.touch(instance.key, instance.definition);
   // An ordinary update does not write the start time, so the whole row is stored again.

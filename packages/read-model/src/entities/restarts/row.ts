@@ -48,6 +48,6 @@ export interface TerminatingElementRow {
   readonly since: number;
   /** A copy of the scope's column `tokens`, which is cleared when the scope ends. */
   readonly tokens: string | null;
-  /** A JSON object with the due date and the repetitions of each canceled timer, by event ID. Releases before 2.0 leave it null. */
+  /** A JSON object with the due date and the repetitions of each canceled timer, by event ID. It is null if they are unknown. */
   readonly timers: string | null;
 }

@@ -85,7 +85,7 @@ export function describeEvents(
 }
 
 /**
- * Finds the name of a signal in history that was written before release 1.6. Such history has the signal's name only as the
+ * Finds the name of a signal in history that has no note of it. Such history has the signal's name only as the
  * author of the variables that the signal has set.
  */
 function olderSignalName(writes: readonly Write[]): string | null {

@@ -110,7 +110,7 @@ async function mergeEvents(
     );
     return { ...found, items: withSenders(found.items, senders) };
   } catch {
-    // The instance's own events stay readable while another partition is down, or runs an older release.
+    // The instance's own events stay readable while another partition is down.
     return { ...own, omissions: [...own.omissions, 'PARTITION_UNAVAILABLE'] };
   }
 }

@@ -83,7 +83,7 @@ const ENTRIES = `SELECT key, instance, ${IS_VARIABLE_ENTRY} AS isVariable FROM a
   WHERE ${SUCCEEDED} AND (${IS_VARIABLE_ENTRY} OR ${isOperation('MODIFY')} AND description IS NULL) ORDER BY key`;
 
 /**
- * Guesses which catch event has written a variable value that came from a signal. Releases before 1.6 did not record the writer.
+ * Guesses which catch event has written a variable value that came from a signal. A stored value may lack its writer.
  * Of the catch events that were active at the value's log position, it selects the one that ended first.
  */
 const CATCH_EVENT = `SELECT key FROM elementInstances WHERE instance = ?1 AND since < ?2 AND until > ?2
