@@ -9,10 +9,9 @@ import { put } from '@grevy/test-support/mocks/temporary-files';
 import { NATS_SERVER } from '@grevy/test-support/nats/nats-program';
 import { freePorts } from '@grevy/test-support/network/free-port';
 import type { Finished } from '@grevy/test-support/processes/run-program';
-import { scriptWith } from '@grevy/test-support/repository/pages';
+import { PRODUCTION_GUIDE, scriptWith } from '@grevy/test-support/repository/pages';
 import { readText } from '@grevy/test-support/repository/repository';
 
-export const GUIDE = 'docs/guides/production.md';
 const NAMES = ['broker-0', 'broker-1', 'broker-2', 'gateway-0'];
 const PROGRAM = new URL('../../packages/grevy/bin/grevy.js', import.meta.url);
 const PATH = [dirname(process.execPath), process.env['PATH']].join(delimiter);
@@ -32,7 +31,9 @@ interface Site {
 }
 
 function blockWith(part: string): string {
-  const blocks = [...readText(GUIDE).matchAll(/^```.*\n([^]*?)^```$/gm)].map(([, text = '']) => text);
+  const blocks = [...readText(PRODUCTION_GUIDE).matchAll(/^```.*\n([^]*?)^```$/gm)].map(
+    ([, text = '']) => text,
+  );
   const [block, ...others] = blocks.filter((text) => text.includes(part));
   if (block === undefined || others.length > 0) throw new Error(`Not exactly one block has '${part}'`);
   return block;
@@ -58,7 +59,9 @@ export async function prepareMachines(directory: string, alertUrl: string): Prom
   const computer = join(directory, 'own-computer');
   mkdirSync(computer);
   mkdirSync(join(directory, 'backups'));
-  const made = await bash(machines[0].adapted(scriptWith(GUIDE, 'openssl req')), computer, { PATH });
+  const made = await bash(machines[0].adapted(scriptWith(PRODUCTION_GUIDE, 'openssl req')), computer, {
+    PATH,
+  });
   if (made.exitCode !== 0) throw new Error(made.stderr);
   for (const machine of machines) machine.install(join(computer, machine.name));
   return machines;
@@ -167,7 +170,7 @@ export class Machine {
   type(command: string): Promise<Finished> {
     const management = `--management-address 127.0.0.1:${this.ports.management}`;
     const addressed = command.replace(/grevy (backup create|config --running)/, `$& ${management}`);
-    const script = `${this.adapted(scriptWith(GUIDE, 'set -a'))}${addressed}`;
+    const script = `${this.adapted(scriptWith(PRODUCTION_GUIDE, 'set -a'))}${addressed}`;
     return bash(script, this.directive('WorkingDirectory'), this.#ofUser());
   }
 

@@ -8,10 +8,10 @@ import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { put } from '@grevy/test-support/mocks/temporary-files';
 import { startTarget } from '@grevy/test-support/network/loopback-target';
 import type { Finished } from '@grevy/test-support/processes/run-program';
-import { scriptWith } from '@grevy/test-support/repository/pages';
+import { PRODUCTION_GUIDE, scriptWith } from '@grevy/test-support/repository/pages';
 import { oneStepProcess, STEPS } from '@grevy/test-support/server/alerted-processes';
 import { MAX_STOP_MS } from '../../packages/cli/src/limits.js';
-import { GUIDE, prepareMachines, type Machine } from './production-machines.js';
+import { prepareMachines, type Machine } from './production-machines.js';
 
 const EVENTUALLY = { timeout: 90_000, interval: 500 };
 const HEALTHY_REPLICA = /Partition \d : \w+, Healthy/g;
@@ -140,7 +140,7 @@ it('passes the checks of the guide', async () => {
   await untilHealthy();
 
   const results: Record<string, Finished> = {};
-  for (const line of scriptWith(GUIDE, 'grevy status').trimEnd().split('\n'))
+  for (const line of scriptWith(PRODUCTION_GUIDE, 'grevy status').trimEnd().split('\n'))
     results[line.replace(/ +#.*/, '')] = await brokers[0].type(line);
 
   const succeeded = (stdout: unknown = expect.any(String)) => ({ exitCode: 0, stdout, stderr: '' });
@@ -247,7 +247,7 @@ it('lists the backups while no broker runs, and restores the newest', async () =
 
   const backups = completedBackups(await outputOf(brokers[1], 'grevy backup list'));
   expect(backups).toHaveLength(3);
-  const restore = scriptWith(GUIDE, 'grevy restore').replace('ID', backups[0]);
+  const restore = scriptWith(PRODUCTION_GUIDE, 'grevy restore').replace('ID', backups[0]);
   await Promise.all(brokers.map((broker) => outputOf(broker, restore)));
   // The next test cannot wait for 90 days, so it needs a clock that it can move.
   await start(machines, { ZEEBE_CLOCK_CONTROLLED: 'true' });

@@ -8,7 +8,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { loadConfiguration } from '../../packages/server/src/configuration/load-configuration.js';
 import { readText } from '@grevy/test-support/repository/repository';
-import { scriptWith, USER_PAGES } from '@grevy/test-support/repository/pages';
+import { PRODUCTION_GUIDE, scriptWith, USER_PAGES } from '@grevy/test-support/repository/pages';
 
 const SECRET = 'a secret of the tests';
 const CONTAINERS_PAGE = 'docs/guides/containers.md';
@@ -143,7 +143,7 @@ it('accepts the settings that pages show without a file name', () => {
   const directory = mkdtempSync(join(tmpdir(), 'grevy-settings-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const file = join(directory, 'application.yaml');
-  const fragments = USER_PAGES.filter((page) => page !== CONTAINERS_PAGE)
+  const fragments = USER_PAGES.filter((page) => page !== CONTAINERS_PAGE && page !== PRODUCTION_GUIDE)
     .flatMap((page) => blocksOf(page, 'yaml'))
     .filter((text) => !text.startsWith('# '));
 

@@ -6,13 +6,10 @@ import { afterAll, expect, it } from 'vitest';
 import { readConfiguration, SETTINGS } from '@grevy/configuration';
 import { loadConfiguration } from '../../packages/server/src/configuration/load-configuration.js';
 import { readText } from '@grevy/test-support/repository/repository';
-import { USER_PAGES } from '@grevy/test-support/repository/pages';
+import { PRODUCTION_GUIDE, USER_PAGES } from '@grevy/test-support/repository/pages';
 
 const directory = mkdtempSync(join(tmpdir(), 'grevy-snippets-'));
 afterAll(() => rmSync(directory, { recursive: true }));
-
-/** Its file is complete and needs certificates, so `e2e/manual/production.test.ts` checks the same things. */
-const PRODUCTION_GUIDE = 'docs/guides/production.md';
 
 const SNIPPETS = USER_PAGES.filter((page) => page !== PRODUCTION_GUIDE)
   .flatMap((page) =>

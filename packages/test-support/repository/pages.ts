@@ -10,6 +10,8 @@ export const USER_PAGES = ['README.md', 'docs/README.md', ...MANUAL_PAGES, ...PA
 export const APPLICATION_GUIDE = 'docs/guides/application.md';
 /** Its steps need Java, Go and Python, so `e2e/clients/guide.test.ts` follows it. */
 export const CLIENTS_GUIDE = 'docs/guides/java-go-python.md';
+/** Its settings need certificates and secrets, so `e2e/manual/production.test.ts` checks them. */
+export const PRODUCTION_GUIDE = 'docs/guides/production.md';
 
 export type Example =
   | { readonly kind: 'file'; readonly name: string; readonly text: string }
