@@ -35,8 +35,9 @@ export class Buildah {
   async makeBaseImages(): Promise<void> {
     const node = await installed('26');
     if (node === undefined || NATS_SERVER === undefined) throw new Error('It needs Node 26 and nats-server.');
-    const debian = await cachedTool('debian-bookworm', (directory) =>
-      execute('debootstrap', ['--variant=minbase', 'bookworm', 'root'], directory),
+    // Node.js 26 links against libatomic, which its official image has too.
+    const debian = await cachedTool('debian-bookworm-libatomic', (directory) =>
+      execute('debootstrap', ['--variant=minbase', '--include=libatomic1', 'bookworm', 'root'], directory),
     );
     const base = await this.run('from', 'scratch');
     await this.run('add', base, join(debian, 'root'), '/');

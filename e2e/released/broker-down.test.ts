@@ -1,6 +1,6 @@
 // A gateway that starts while one of three brokers is down does not take that broker for an old one (ADR 107).
 import { expect, it, onTestFinished } from 'vitest';
-import { LATEST_FEATURE_LEVEL } from '@grevy/protocol';
+import { LATEST_FEATURE_LEVEL, PREVIOUS_RELEASE } from '@grevy/protocol';
 import { releasedServer } from '@grevy/test-support/clients/toolchains';
 import { NATS_SERVER, RunningCluster } from '@grevy/test-support/cluster/running-cluster';
 import { modelToXml } from '@grevy/test-support/models/model-language';
@@ -16,7 +16,7 @@ const PAYMENTS = modelToXml(`process payments
 
 it.skipIf(RELEASE === undefined || NATS_SERVER === undefined).each([
   ['this version', undefined, LATEST_FEATURE_LEVEL],
-  ['the previous release, which announce no stored level', RELEASE, undefined],
+  ['the previous release', RELEASE, PREVIOUS_RELEASE.featureLevel],
 ])('repairs and checks work with brokers of %s', async (_, firstEntry, announcedLevel) => {
   const cluster = await RunningCluster.start({ size: 3, partitionsCount: 1, firstEntry });
   onTestFinished(() => cluster.destroy());

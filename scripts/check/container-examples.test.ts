@@ -150,9 +150,6 @@ it('accepts the settings that pages show without a file name', () => {
   expect(fragments).not.toEqual([]);
   for (const text of fragments) {
     writeFileSync(file, text);
-    const environment = Object.fromEntries(
-      [...text.matchAll(/\$\{(\w+)\}/g)].map(([, name]) => [name, 'https://a-value-of-the-tests.example']),
-    );
-    expect(loadConfiguration({ file, environment }).notices, text).toEqual([]);
+    expect(loadConfiguration({ file }).notices, text).toEqual([]);
   }
 });

@@ -27,7 +27,9 @@ export class CrashingHistories {
   }
 
   readonly oracle: CreateOracle = () => {
-    const own = this;
+    const histories = this.#histories;
+    const failToCommit = (projection: Projection) => this.#failToCommit(projection);
+    const countBlocks = (projection: Projection) => this.#countBlocks(projection);
     const { apply, write, close } = MemoryReadModel.prototype;
     const { apply: project } = Projection.prototype;
     let [applying, writeCount, isCrashing]: [History | undefined, number, boolean] = [undefined, 0, false];
@@ -38,7 +40,7 @@ export class CrashingHistories {
         project.call(this, record);
       }),
       vi.spyOn(MemoryReadModel.prototype, 'apply').mockImplementation(function (record) {
-        applying = own.#histories.getOrInsertComputed(this, () => ({
+        applying = histories.getOrInsertComputed(this, () => ({
           projections: new Map(),
           unwritten: [],
         }));
@@ -48,9 +50,9 @@ export class CrashingHistories {
       }),
       vi.spyOn(MemoryReadModel.prototype, 'write').mockImplementation(function () {
         if (isCrashing) return;
-        const history = own.#histories.get(this);
+        const history = histories.get(this);
         if (history?.unwritten.length && ++writeCount % WRITES_PER_CRASH === 0) {
-          history.projections.forEach((projection) => own.#failToCommit(projection));
+          history.projections.forEach(failToCommit);
           isCrashing = true;
           this.reopen();
           isCrashing = false;
@@ -58,10 +60,10 @@ export class CrashingHistories {
         }
         write.call(this);
         history?.unwritten.splice(0);
-        history?.projections.forEach((projection) => own.#countBlocks(projection));
+        history?.projections.forEach(countBlocks);
       }),
       vi.spyOn(MemoryReadModel.prototype, 'close').mockImplementation(function () {
-        own.#histories.delete(this);
+        histories.delete(this);
         return close.call(this);
       }),
     ];

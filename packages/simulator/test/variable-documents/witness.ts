@@ -22,19 +22,20 @@ export class Witness {
   constructor(private readonly createSearches = searchesOracle) {}
 
   readonly oracle: CreateOracle = (product) => {
-    const witness = this;
+    const noteRequest = (caller, request) => this.#inspection?.push([caller, request]);
+    const see = (exchange) => this.see(exchange);
     const prototype: Product = Object.getPrototypeOf(product);
     const { call } = prototype;
     const spy = vi.spyOn(prototype, 'call').mockImplementation(async function (caller, request) {
-      witness.#inspection?.push([caller, request]);
+      noteRequest(caller, request);
       const response = await call.call(this, caller, request);
-      witness.see({ request, response });
+      see({ request, response });
       return response;
     });
     return {
-      async close() {
+      close: async () => {
         spy.mockRestore();
-        for (const id of product.partitionIds) witness.#readLog(product, id);
+        for (const id of product.partitionIds) this.#readLog(product, id);
       },
     };
   };
