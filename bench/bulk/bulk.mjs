@@ -119,7 +119,8 @@ async function valueSearchCpuMs(run) {
   const { server } = run;
   const orders = Array.from({ length: VALUE_SEARCHES }, randomOrder);
   for (const variables of orders) await startOrder(run, variables);
-  await server.whenSettled();
+  // The scrub of a large history may keep the server from ever becoming quiet.
+  await server.whenHistoryIsWritten();
   const before = server.cpuMs;
   for (const order of orders) {
     const response = await fetch(`http://127.0.0.1:${server.restPort}/v2/grevy/process-instances/search`, {

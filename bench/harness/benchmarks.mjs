@@ -35,10 +35,6 @@ export const BENCHMARKS = {
     quick: { USERS: 20, CHANGES: 20, ROUNDS: 1, PRODUCTS: 'grevy' },
     isSlow: true,
   },
-  'single-job-polls': {
-    file: 'gateway/single-job-polls.mjs',
-    quick: { JOBS: 20, ROUNDS: 1, PRODUCTS: 'grevy' },
-  },
   questions: { file: 'read-model/questions.mjs', quick: { INSTANCES: 1_000, ROUNDS: 1 } },
   'next-step': {
     file: 'read-model/next-step.mjs',

@@ -1,5 +1,5 @@
 // Products as installed, in alternating rounds: saturated, at 10 instances per second and idle, and their start.
-// The method and the variables are in docs/reference/performance.md.
+// The method and the variables are in docs/contributing/benchmarks.md.
 import { tmpdir } from 'node:os';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fsyncMs } from '../harness/fsync.mjs';
