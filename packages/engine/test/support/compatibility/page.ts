@@ -43,7 +43,7 @@ const INTRODUCTION = `# BPMN
 
 ${GENERATED}
 
-This page lists what Grevy does with each BPMN 2.0 symbol. Grevy either executes it, accepts it without effect, or rejects the deployment. [Moving from Camunda 8](camunda-differences.md#what-is-missing) lists the Camunda features that are missing, and [\`grevy check\`](cli.md#check-models) checks your own models.`;
+This page lists what Grevy does with each BPMN 2.0 symbol. Grevy either executes it, accepts it without effect, or rejects the deployment. [Differences from Camunda 8](camunda-differences.md#what-is-missing) lists the Camunda features that are missing, and [\`grevy check\`](cli.md#check-models) checks your own models.`;
 
 const EVENTS_INTRODUCTION = `## Events
 
