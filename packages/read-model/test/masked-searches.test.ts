@@ -28,7 +28,11 @@ it.each([
 /** The mock of the search finds all rows, and the mask hides the number 4711 in them. */
 function masked(kind, filter, rows = []) {
   const hide = (row) => JSON.parse(JSON.stringify(row).replaceAll('4711', '(hidden)'));
-  const unmasked = { search: async () => ({ items: rows }) };
+  const unmasked = {
+    search: async () => ({ items: rows }),
+    find: async () =>
+      rows.map((row) => ({ ...row, value: row.whole })).find(({ isTruncated }) => isTruncated),
+  };
   return maskedFilter(kind, filter, { names, unmasked, ofEach: async (items) => items.map(hide) });
 }
 
@@ -79,10 +83,16 @@ it.each([
     ['1'],
   ],
   [
-    'the rest of a truncated value may be hidden',
+    'the rest of a truncated value is hidden',
     true,
-    { scopeKey: '2', value: '"a', isTruncated: true },
+    { scopeKey: '2', value: '"a', isTruncated: true, whole: '"a 4711"' },
     ['1'],
+  ],
+  [
+    'the rest of a truncated value matches visibly',
+    true,
+    { scopeKey: '2', value: '"a', isTruncated: true, whole: '"a 47"' },
+    [],
   ],
 ])(
   'judges an instance whose own variable matches by a hidden part, where %s',

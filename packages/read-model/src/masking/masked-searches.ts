@@ -187,20 +187,32 @@ async function keysMatchedByHiddenText(
     comparison.operator === '$like' && typeof text === 'string'
       ? searchableText(text, comparison.value)
       : text;
-  // A row still matches if masking has left its text unchanged, or if the masked text matches the condition. A truncated text is
-  // always tested again, because the database may have matched a masked value in the part that was cut off.
-  const stillMatches = (row: Row, index: number): boolean =>
-    (items[index]?.isTruncated !== true && String(textsOf(row)) === String(textsOf(items[index]))) ||
-    textsOf(row).some((text) => matches({ text: searched(text) }));
   const keyOf = (row: Row) => ENTITIES[kind].masking.keyOf?.(row) ?? String(row[keyField]);
-  const keys = new Set(shown.map(keyOf));
-  for (const row of shown.filter(stillMatches)) keys.delete(keyOf(row));
+  const showsMatch = (row: Row): boolean => textsOf(row).some((text) => matches({ text: searched(text) }));
+  // A row still matches if masking has left its text unchanged, or if the masked text matches the condition. The database may
+  // have matched a truncated text in the part that was cut off, so its whole text is masked and tested. Whole texts are loaded
+  // one at a time, because they can be large.
+  const stillMatches = async (row: Row, unmasked: Row | undefined): Promise<boolean> => {
+    if (unmasked?.isTruncated !== true)
+      return String(textsOf(row)) === String(textsOf(unmasked)) || showsMatch(row);
+    const whole = await wholeRowOf(within.kind, row, masking);
+    return whole !== undefined && showsMatch(whole);
+  };
+  const [visible, hidden]: [Row[], Row[]] = [[], []];
+  for (const [index, row] of shown.entries())
+    ((await stillMatches(row, items[index])) ? visible : hidden).push(row);
+  const keys = new Set(hidden.map(keyOf)).difference(new Set(visible.map(keyOf)));
   // A search uses a process instance's top-level variable in preference to local variables of the same name. So the instance is
   // excluded if the top-level variable matches only in masked text, even if a local one matches in visible text.
-  const isHiddenOwn = (row: Row, index: number) =>
-    row.scopeKey === row[keyField] && !stillMatches(row, index);
-  if (prefersOwnVariable) for (const row of shown.filter(isHiddenOwn)) keys.add(keyOf(row));
+  if (prefersOwnVariable) for (const row of hidden) if (row.scopeKey === row[keyField]) keys.add(keyOf(row));
   return [...keys];
+}
+
+/** Loads and masks a row with its whole value. It returns undefined if the row has been deleted meanwhile. */
+async function wholeRowOf(kind: EntityKind, row: Row, masking: Masking): Promise<Row | undefined> {
+  const key = ENTITIES[kind].masking.keyOf?.(row) ?? String(row[ENTITIES[kind].keyField]);
+  const whole: Row | undefined = await masking.unmasked.find(kind, key);
+  return whole && (await masking.ofEach([whole], ({ processInstanceKey }) => processInstanceKey))[0];
 }
 
 function isExact(operator: Comparison['operator']): boolean {
