@@ -106,8 +106,9 @@ export function follow(
   const unfollowed: Linked['unfollowed'][number][] = [];
   const targets = new Map<string, LinkedModel | 'unknown'>();
   const files = new Set([root.base64]);
-  const isChanged = ({ name, base64 }: LinkedModel): boolean =>
-    ![...deployed.values()].some((each) => each.name === name && each.base64 === base64);
+  // The files are compared, because a file may also have models to which nothing links.
+  const deployedFiles = new Set(deployed.values().map(({ base64 }) => base64));
+  const isChanged = ({ base64 }: LinkedModel): boolean => !deployedFiles.has(base64);
   for (const model of found.values()) {
     const owner = processIn(model);
     if (owner === undefined) continue;

@@ -23,7 +23,7 @@ const START: Allowed = [
   startsLatest,
 ];
 const COMPLETION: Allowed = [
-  /^(userTaskKey|jobKey|variables|keptValues|expectedVariables|result)$/,
+  /^(userTaskKey|jobKey|variables|keptValues|expectedVariables|checkForm|result)$/,
   onPeople(completes),
 ];
 
