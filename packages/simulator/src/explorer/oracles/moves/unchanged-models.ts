@@ -60,11 +60,21 @@ export function unchangedModelsOracle(product: Product): Oracle {
     const migrated = product.records.flatMap(({ valueType, intent, key }) =>
       valueType === 'PROCESS_INSTANCE_MIGRATION' && intent === 'MIGRATED' ? keyToText(key) : [],
     );
+    // A called instance that was migrated may run another process than its call activity names, which the dry run rightly says.
+    const callersOfMigrated = product.records.flatMap((record) =>
+      record.valueType === 'PROCESS_INSTANCE' && record.intent === 'ELEMENT_MIGRATED'
+        ? keyToText(record.value.parentProcessInstanceKey)
+        : [],
+    );
     const body: Json = { filter: { processDefinitionKey }, targetProcessDefinitionKey: processDefinitionKey };
     const dryRun = await read('POST /grevy/process-instances/migration-dry-run', { body });
-    const isOfOwnVersion = ({ processInstanceKeys }: Item) =>
-      Array.isArray(processInstanceKeys) &&
-      !processInstanceKeys.some((key: Json) => migrated.includes(textIn(key)));
+    const isOfOwnVersion = ({ processInstanceKeys, property }: Item) => {
+      const changed = property === 'CALLED_PROCESS' ? [...migrated, ...callersOfMigrated] : migrated;
+      return (
+        Array.isArray(processInstanceKeys) &&
+        !processInstanceKeys.some((key: Json) => changed.includes(textIn(key)))
+      );
+    };
     for (const list of ['tokenConflicts', 'missingVariables', 'immediateEvents', 'keptProperties'])
       for (const finding of itemsIn(dryRun[list]))
         if (list !== 'keptProperties' || isOfOwnVersion(finding))
