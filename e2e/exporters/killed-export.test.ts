@@ -17,8 +17,8 @@ const CLIENTS = 4;
 /** Documents that reach the target between two kills, at least. */
 const DOCUMENTS_BETWEEN = 200;
 const FIRST_SEQUENCE = 2n ** 51n + 1n;
-/** Which the exporter leaves out unless it is told to. */
-const NOT_EXPORTED: readonly ValueType[] = ['PROCESS_EVENT', 'PROCESS_INSTANCE_RESULT', 'JOB_BATCH'];
+/** No record format has `RULES`, and the exporter leaves the others out unless it is told to export them. */
+const NOT_EXPORTED: readonly ValueType[] = ['RULES', 'PROCESS_EVENT', 'PROCESS_INSTANCE_RESULT', 'JOB_BATCH'];
 
 const MODEL = `<definitions xmlns="http://www.omg.org/spec/BPMN/20100524/MODEL" targetNamespace="urn:grevy:test">
   <process id="short" isExecutable="true">

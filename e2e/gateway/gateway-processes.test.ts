@@ -147,7 +147,7 @@ describe.each([
       expect(await Promise.all(checks)).not.toContain(false);
     });
 
-    it('ends waiting requests when it stops, and leaves no process behind', async () => {
+    it('ends waiting polls without jobs when it stops, and leaves no process behind', async () => {
       const processes = server.gatewayProcesses();
       expect(processes).toHaveLength(gateways - 1);
       const waiting = clients.map((each) =>
@@ -158,7 +158,7 @@ describe.each([
           )
           .next()
           .then(
-            () => 'answered',
+            ({ done }) => (done ? 'no jobs' : 'jobs'),
             (error: { code?: string }) => error.code,
           ),
       );
@@ -169,7 +169,7 @@ describe.each([
 
       expect(await server.stop('SIGTERM')).toBe(0);
 
-      expect(await Promise.all(waiting)).toEqual(clients.map(() => 'UNAVAILABLE'));
+      expect(await Promise.all(waiting)).toEqual(clients.map(() => 'no jobs'));
       expect(processes.filter(isRunning)).toEqual([]);
     });
   },
