@@ -20,5 +20,11 @@ export const STREAM_CHECK_PERIOD_MS = 10_000;
  */
 export const MAX_PLANNING_ATTEMPTS = 10;
 
+/**
+ * How long a request waits for the stored configuration to become readable. After the loss of a machine, its stream has an
+ * election of its own, which can end seconds after that of the first partition.
+ */
+export const CONFIGURATION_ELECTION_MS = 15_000;
+
 /** The timeout of a command to the first partition while partitions are added. After it, the command is sent again. */
 export const SCALE_COMMAND_TIMEOUT_MS = 5000;

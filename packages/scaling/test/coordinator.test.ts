@@ -11,6 +11,7 @@ import {
   refusal,
   waitingFor,
 } from '../src/index.js';
+import { CONFIGURATION_ELECTION_MS } from '../src/limits.js';
 
 const REPLACE_BROKER_2 = { brokers: { ids: [0, 1, 3] } };
 
@@ -21,13 +22,14 @@ function setUp(externalServers) {
     initialConfiguration('test', { clusterSize: 3, partitionsCount: 1, replicationFactor: 3 }),
   );
   const store = Object.assign(known, {
-    read: async () => known.current,
+    read: async () => (cluster.isElecting ? Promise.reject(new Error('timeout')) : known.current),
     write: async (next) => next.version === known.current.version + 1 && (known.update(next), true),
   });
   const cluster = {
     up: [0, 1, 2, 3],
     isLeader: true,
     isStuck: false,
+    isElecting: false,
     conflict: undefined,
     placed: [],
     warnings: [],
@@ -177,6 +179,36 @@ describe('the coordinator', () => {
 
     expect(coordinator.status().lastChange.status).toBe('COMPLETED');
     expect(cluster.placed).toEqual(['0,1,3', '0,1,3', '0,1,3']);
+  });
+
+  it('takes a request that arrives while the stream of the configuration elects a leader', async () => {
+    const { coordinator, cluster, pass } = setUp();
+    cluster.isElecting = true;
+
+    const response = coordinator.change(REPLACE_BROKER_2, false);
+    await pass(9000);
+    cluster.isElecting = false;
+    await pass(1000);
+
+    expect(await response).toMatchObject({ changeId: 1 });
+    expect(coordinator.status().lastChange).toMatchObject({ id: 1, status: 'COMPLETED' });
+  });
+
+  it.each([
+    ['the configuration stays unreadable', {}, CONFIGURATION_ELECTION_MS + 1000, 'cannot be read'],
+    ['the majority is lost meanwhile', { up: [0] }, 1000, 'majority'],
+    ['the coordinator loses its partition meanwhile', { isLeader: false }, 1000, 'has no leader'],
+  ])('rejects such a request if %s', async (_title, change, durationMs, reason) => {
+    const { coordinator, cluster, pass } = setUp();
+    cluster.isElecting = true;
+
+    const response = coordinator.change(REPLACE_BROKER_2, false);
+    await pass(1000);
+    Object.assign(cluster, change);
+    await pass(durationMs);
+
+    expect((await response).message).toContain(reason);
+    expect(coordinator.status().pendingChange).toBeUndefined();
   });
 
   it('lets purges, backups and changes exclude each other', async () => {

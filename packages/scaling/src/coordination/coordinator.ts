@@ -4,7 +4,7 @@ import { changeResponse, clusterResponse } from '../api/responses.js';
 import type { ClusterConfiguration } from '../configuration/cluster-configuration.js';
 import { nextVersion } from '../configuration/edits.js';
 import { nextChangeId } from '../configuration/queries.js';
-import { MAX_PLANNING_ATTEMPTS } from '../limits.js';
+import { CONFIGURATION_ELECTION_MS, MAX_PLANNING_ATTEMPTS, STEP_POLL_MS } from '../limits.js';
 import { cancelChange } from '../planning/cancel-change.js';
 import { isRefusal, refusal, type ChangeRequest, type Refusal } from '../planning/change-request.js';
 import { changeInProgress, planChange, type ChangePlan } from '../planning/plan-change.js';
@@ -33,6 +33,11 @@ export const COORDINATING_PARTITION_ID = 1;
 const NO_COORDINATOR = refusal(
   'unavailable',
   'Partition 1 has no leader at the moment, and its leader coordinates changes. Repeat the request.',
+);
+
+const UNREADABLE = refusal(
+  'unavailable',
+  'The configuration of the cluster cannot be read. Repeat the request.',
 );
 
 const PURGE_RUNNING = refusal(
@@ -142,21 +147,28 @@ export class Coordinator {
 
   /**
    * Passes the stored cluster configuration to `decide`, and stores the new version that it returns. It retries if another writer
-   * has stored a version in the meantime.
+   * has stored a version in the meantime. While the store cannot be read, it waits, unless the last known version already gives a
+   * reason to reject the request.
    */
   async #decide<Response extends object>(
     decide: (
       stored: ClusterConfiguration,
     ) => Decision<Response> | Refusal | Promise<Decision<Response> | Refusal>,
   ): Promise<Response | Refusal> {
-    const { store } = this.options;
-    for (let attempts = 0; attempts < MAX_PLANNING_ATTEMPTS; attempts++) {
+    const { store, runtime } = this.options;
+    const deadlineMs = runtime.now() + CONFIGURATION_ELECTION_MS;
+    let attempts = 0;
+    while (attempts < MAX_PLANNING_ATTEMPTS) {
       const stored = await store.read().catch(() => undefined);
       const decision = await decide(stored ?? store.current);
       if (isRefusal(decision)) return decision;
       if (stored === undefined) {
-        return refusal('unavailable', 'The configuration of the cluster cannot be read. Repeat the request.');
+        if (runtime.now() >= deadlineMs) return UNREADABLE;
+        await new Promise<void>((resolve) => runtime.after(STEP_POLL_MS, resolve));
+        if (!this.options.isLeader()) return NO_COORDINATOR;
+        continue;
       }
+      attempts += 1;
       if (decision.next === undefined) return decision.response;
       const isStored = await store.write(decision.next).catch(() => undefined);
       if (isStored === true) return decision.response;
