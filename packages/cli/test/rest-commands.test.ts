@@ -486,7 +486,7 @@ describe('grevy instance', () => {
         parentProcessInstanceKey: '9',
       },
       [
-        { name: 'x', value: '1', scopeKey: '1' },
+        { name: 'x', value: String.raw`"\uD83D\uDE00"`, scopeKey: '1' },
         { name: 'y', value: '"a', isTruncated: true, scopeKey: '8' },
         { name: 'ofFinishedElement', value: '2', scopeKey: '5' },
       ],
@@ -505,7 +505,7 @@ describe('grevy instance', () => {
       'INCIDENT|IN CALLED INSTANCE|ELEMENT|ERROR',
       '6|7|pay|IO_MAPPING_ERROR: Boom',
       'VARIABLE|ONLY IN|VALUE',
-      'x|1',
+      'x|"😀"',
       'y|pay 8|"a…',
       'The whole message: grevy incidents --trace key:2',
       'When the cause is fixed: grevy resolve 1',

@@ -16,6 +16,11 @@ it('indents the beginning of a truncated value, and leaves its last string as it
   expect(prettyJson('two words, no JSON')).toBe('two words, no JSON');
 });
 
+it('shows the emoji that the server has escaped', () => {
+  expect(prettyJson(String.raw`["\uD83D\uDE00"]`)).toBe('[\n  "😀"\n]');
+  expect(prettyJson(String.raw`"\uD83D\uDE00"`)).toBe('"😀"');
+});
+
 it('limits the indentation of a very deep value', () => {
   const lines = prettyJson('['.repeat(500) + ']'.repeat(500)).split('\n');
   expect(Math.max(...lines.map((line) => line.search(/\S/)))).toBe(2 * MAX_JSON_INDENT);

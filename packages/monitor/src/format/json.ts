@@ -1,4 +1,5 @@
 /** Validates and formats the JSON values that users type and read. */
+import { withPlainEmoji } from '@grevy/api/plain-emoji';
 import { PLACEHOLDER_REJECTION } from '@grevy/protocol/masked-placeholder';
 import { MAX_JSON_INDENT } from '../limits.js';
 import { hasHiddenPart } from '../server/masks.js';
@@ -51,8 +52,9 @@ export function hasNestedObject(text: string): boolean {
   return tokensOf(text).includes('{', 1);
 }
 
-/** Indents an object or a list, and leaves any other text alone. Numbers and the order of keys stay as they are written. */
-export function prettyJson(text: string): string {
+/** Indents an object or a list, and shows emoji without escapes. Numbers and the order of keys stay as they are written. */
+export function prettyJson(json: string): string {
+  const text = withPlainEmoji(json);
   if (!/^\s*[{[]/.test(text)) return text;
   const lines: string[] = [];
   let indent = 0;

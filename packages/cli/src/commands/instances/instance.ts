@@ -13,6 +13,7 @@ import type {
   Variable,
   WaitState,
 } from '@grevy/api';
+import { withPlainEmoji } from '@grevy/api/plain-emoji';
 import { isOutOfRetries } from '@grevy/api/plain-words';
 import { linesOf } from '@grevy/api/error-messages';
 import {
@@ -137,7 +138,11 @@ async function formatVariables(key: string, rest: RestClient, width: number): Pr
     [
       { title: 'VARIABLE', cell: (row) => row.name },
       { title: 'ONLY IN', cell: ({ scopeKey }) => scopes.get(scopeKey) ?? '' },
-      { title: 'VALUE', cell: (row) => `${row.value}${row.isTruncated ? '…' : ''}`, canBeCut: true },
+      {
+        title: 'VALUE',
+        cell: (row) => `${withPlainEmoji(row.value)}${row.isTruncated ? '…' : ''}`,
+        canBeCut: true,
+      },
     ],
     rows,
     width,
