@@ -78,13 +78,16 @@ function taskOf({ elementInstanceKey }: Item, history: History): Item | undefine
   return tasks.toSorted((one, other) => Number(keyOf(one) - keyOf(other))).at(-1);
 }
 
+/** Returns the sender of the task's last completion. That of a suspended job is kept, and takes effect without a request. */
 function completerOf(task: Item | undefined, history: History): Json {
   if (task?.['state'] !== 'COMPLETED') return null;
-  const completion = [
-    ...history.eventsOf('JOB').filter(({ intent }) => intent === 'COMPLETED'),
+  const requests = [
+    ...history.eventsOf('JOB').filter(({ intent }) => intent === 'COMPLETED' || intent === 'COMPLETION_KEPT'),
     ...history.eventsOf('USER_TASK').filter(({ intent }) => intent === 'COMPLETING'),
-  ].findLast(({ key }) => keyToText(key) === task['userTaskKey']);
-  return (completion && history.requestOf(completion)?.sender?.name) ?? null;
+  ]
+    .filter(({ key }) => keyToText(key) === task['userTaskKey'])
+    .flatMap((completion) => history.requestOf(completion) ?? []);
+  return requests.at(-1)?.sender?.name ?? null;
 }
 
 function resourceOf(element: Item, history: History): Json {
