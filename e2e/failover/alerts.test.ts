@@ -105,10 +105,12 @@ test.skipIf(NATS_SERVER === undefined || process.env['GREVY_RELEASE_TEST'] !== '
     expect(fired.length).toBeLessThanOrEqual(2 + Math.log10(INCIDENTS));
 
     await cluster.kill(leader, { withServer: true });
+    const afterLoss = [...fired, 'ops@example.com Alert: Server – Broker down'];
+    await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual(afterLoss);
     await passChecks();
-    expect(mailServer.about('')).toEqual(fired);
+    expect(mailServer.about('')).toEqual(afterLoss);
 
     await api.call('POST', '/process-instances/cancellation', { filter: { state: 'ACTIVE' } });
-    await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual([...fired, ...mails('Cleared')]);
+    await expect.poll(() => mailServer.about(''), EVENTUALLY).toEqual([...afterLoss, ...mails('Cleared')]);
   },
 );
