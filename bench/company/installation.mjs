@@ -13,6 +13,19 @@ const EVERYTHING = fileURLToPath(new URL('everything.yaml', import.meta.url));
 /** The password is fixed, because a data directory may be kept for a later run. The server listens only on this machine. */
 export const PASSWORD = 'the-password-of-a-benchmark';
 
+/** A bare server runs on a copy of the data, which has stored these rules of `everything.yaml`. */
+const WITHOUT_RULES = {
+  CAMUNDA_SECURITY_AUTHENTICATION_METHOD: 'none',
+  GREVY_RULES_USEDEFAULTS: [
+    'camunda.secrets.stores.file.default.path',
+    'grevy.documents.deleteWithHistory',
+    'grevy.jobs.defaultBackoff',
+    'grevy.readModel.retention',
+    'grevy.readModel.retentionWhileRunning',
+    'grevy.rest.maskedVariables',
+  ].join(),
+};
+
 const WORKERS = {
   'send-mail': () => ({}),
   'screen-fraud': () => ({ score: Math.random() }),
@@ -37,6 +50,7 @@ export async function startInstallation({ data, services, isBare, env }) {
       ZEEBE_BROKER_DATA_BACKUP_STORE: 'FILESYSTEM',
       ZEEBE_BROKER_DATA_BACKUP_FILESYSTEM_BASEPATH: join(output, 'backups'),
       MANAGEMENT_ENDPOINT_BACKUPS_ENABLED: true,
+      ...(isBare && WITHOUT_RULES),
       ...(!isBare && {
         ...signInOf('connectors'),
         PASSWORD,
