@@ -76,7 +76,7 @@ function rowsOf(title, results, columns, figuresOf) {
   });
 }
 
-export function report({ start, newCluster, scenarios }, phases) {
+export function report({ start = {}, newCluster = {}, scenarios }, phases) {
   const hasCluster = scenarios.some(({ brokers }) => brokers > 1);
   const tables = phases.map((phase) => {
     const columns = { ...COLUMNS_OF_PHASES[phase], ...(hasCluster && CLUSTER_COLUMNS) };

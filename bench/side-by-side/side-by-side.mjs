@@ -281,10 +281,10 @@ function summaryOfRounds(samples) {
 
 async function measure(products, scenarios) {
   const first = { transport: 'rest', model: 'one-task', brokers: 1 };
-  const start = STARTS === 0 ? {} : await compare(products, first, runStarts, summaryOfStarts);
+  const start = STARTS === 0 ? undefined : await compare(products, first, runStarts, summaryOfStarts);
   const fresh = { ...first, brokers: 3, partitions: NEW_CLUSTER_PARTITIONS };
   const newCluster =
-    fresh.partitions === 0 ? {} : await compare(products, fresh, runNewCluster, ([only]) => only);
+    fresh.partitions === 0 ? undefined : await compare(products, fresh, runNewCluster, ([only]) => only);
   const measured = [];
   for (const scenario of scenarios) {
     console.error(`Measuring ${titleOf(scenario)}`);
