@@ -23,7 +23,8 @@ async function use(control, entry) {
   if (control.matches('button, [type=checkbox], [type=radio]')) control.click();
   else if (options !== null) {
     for (const type of ['mousedown', 'focus', 'focusin']) fire(control, type);
-    await frame();
+    // Preact renders the list in a microtask. During a longer wait, another form of the page would take the focus and close it.
+    await Promise.resolve();
     fire(pick(options.querySelectorAll('.fjs-dropdownlist-item'), entry), 'mousedown');
   } else if (control.type === 'file') {
     const transfer = new DataTransfer();
