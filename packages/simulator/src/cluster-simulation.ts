@@ -171,7 +171,9 @@ class SimulatedCluster {
 
   #startPolls(): Promise<void> {
     const hosts = this.#clients.map(({ gateway, process }) => ({ bus: gateway.bus, process }));
-    this.#polls = new WaitingPolls(hosts, new SimulatedProcess(this.runtime), this.#events);
+    this.#polls = new WaitingPolls(hosts, new SimulatedProcess(this.runtime), this.#events, (partitionId) =>
+      this.#brokers.checkpointPositionsOf(partitionId).flat(),
+    );
     return this.#drive(this.#polls.start());
   }
 

@@ -4,7 +4,7 @@
  * Even under faults, a poll must get only permitted jobs, and no more than it asked for. A locked job must reach its poll or be
  * yielded, unless a request has failed.
  * Without faults, a new job must go to the oldest of a gateway's waiting polls with the same tenants and permissions. At a
- * current gateway, it must be activated in the log append that creates it.
+ * current gateway, it must be activated in the log append that creates it, unless a checkpoint ends that append (spec 01 §4.1).
  */
 import { openGateway, type GatewayServices, type PolledJob } from '@grevy/gateway';
 import {
@@ -88,6 +88,7 @@ export class WaitingPolls {
     hosts: readonly { readonly bus: Bus; readonly process: SimulatedProcess }[],
     private readonly process: SimulatedProcess,
     private readonly events: ConfirmedEvents,
+    private readonly checkpointPositionsOf: (partitionId: number) => readonly number[],
   ) {
     this.#gateways = [...hosts, ...hosts.slice(0, 1)].map(({ bus, process: runtime }) => {
       const { services } = openGateway({ bus: this.#observed(bus), runtime });
@@ -162,9 +163,10 @@ export class WaitingPolls {
     if (taker === undefined) throw new Error(`${job} was locked for a poll that does not wait for it.`);
     if (waiting.find(({ gateway, scope }) => gateway === taker.gateway && scope === taker.scope) !== taker)
       throw new Error(`${job} has passed over an older poll.`);
-    if (!this.events.shareAppend(created, batch))
+    const isBetween = (position: number) => position >= created.position && position < batch.position;
+    if (this.events.shareAppend(created, batch)) this.sharedAppends += 1;
+    else if (!this.checkpointPositionsOf(created.partitionId).some(isBetween))
       throw new Error(`${job} was not activated in the append that created it.`);
-    this.sharedAppends += 1;
   }
 
   #checkLocks(): void {
