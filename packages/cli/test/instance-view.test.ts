@@ -110,3 +110,8 @@ it('says why events may be missing, even if there are none', () => {
     'Events of processes that you may not read are left out.',
   );
 });
+
+it('shows the emoji that the server has escaped in the variables of an event', () => {
+  const variables = [{ name: 'mood', value: String.raw`"\uD83D\uDE00"`, former: null }];
+  expect(formatEvents('1', eventsOf([event({ variables })]), 100)).toContain('mood = "😀"');
+});

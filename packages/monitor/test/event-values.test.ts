@@ -24,3 +24,10 @@ it('marks values that are cut off, and counts the variables that are left out', 
     'Further variables: 1',
   ]);
 });
+
+it('shows the emoji that the server has escaped', () => {
+  const variables = [{ name: 'mood', value: String.raw`"\uD83D\uDE00"`, former: null }];
+  expect(valueLinesOf({ kind: 'VARIABLES_SET', variables, omittedVariables: 0 })).toEqual([
+    'set mood = "😀"',
+  ]);
+});

@@ -1,5 +1,6 @@
 /** Formats the variables of an instance's event for display. */
 import type { EventVariable, InstanceEvent } from '@grevy/api';
+import { withPlainEmoji } from '@grevy/api/plain-emoji';
 
 /**
  * Formats the variables of an event in an instance's timeline, one per line, such as `set total = 5`. Only the first line has the
@@ -19,7 +20,7 @@ export function valueLinesOf({ kind, variables, omittedVariables }: InstanceEven
 }
 
 function textOf({ value, isTruncated }: Pick<EventVariable, 'value' | 'isTruncated'>): string {
-  return `${value}${isTruncated ? '…' : ''}`;
+  return `${withPlainEmoji(value)}${isTruncated ? '…' : ''}`;
 }
 
 function formerOf({ former }: EventVariable): string {

@@ -1,6 +1,7 @@
 /** Formats the events of an instance as lines, each with its error message and its variables below it. */
 import type { EventVariable, InstanceEvent, InstanceEvents } from '@grevy/api';
 import { formatScopes, formatOmission, sentenceOf } from '@grevy/api/instance-events';
+import { withPlainEmoji } from '@grevy/api/plain-emoji';
 import { MAX_EVENT_VALUE_WIDTH } from '../../limits.js';
 import { formatDate } from '../../terminal/format-date.js';
 import { formatName, formatText } from '../../terminal/format-text.js';
@@ -41,7 +42,7 @@ function linesOf(key: string, event: InstanceEvent, width: number): readonly str
 }
 
 function formatVariable({ name, value, isRemoved, former }: EventVariable): string {
-  const cut = (json: string) => cutToWidth(formatText(json), MAX_EVENT_VALUE_WIDTH);
+  const cut = (json: string) => cutToWidth(formatText(withPlainEmoji(json)), MAX_EVENT_VALUE_WIDTH);
   const change = isRemoved === true ? `removed ${formatText(name)}` : `${formatText(name)} = ${cut(value)}`;
   return `${change}${former === null ? '' : ` (was ${cut(former.value)})`}`;
 }
