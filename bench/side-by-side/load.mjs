@@ -1,6 +1,6 @@
 // Runs instances of one model on one server: creates them, completes their jobs and publishes their messages.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { LAST_TASK, MODELS, PAYMENT_TASK } from './models.mjs';
+import { JOB_TYPE, LAST_TASK, MODELS, PAYMENT_TASK } from './models.mjs';
 import { TRANSPORTS } from './transports.mjs';
 
 const RETRY_MS = 5;
@@ -39,7 +39,8 @@ export class Load {
       // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
       const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
       await this.#call(() => this.api.deploy(this.model.resources), mayRetry);
-      this.api.work(
+      for (const type of this.model.jobTypes ?? [JOB_TYPE]) this.api.work(
+ type,
         (job) => this.#handle(job).catch(this.#fail),
         this.#fail,
         (poll) => this.#call(poll),
@@ -125,6 +126,7 @@ export class Load {
   }
 
   async #handle(job) {
+    if (this.model.workMs !== undefined) await sleep(this.model.workMs);
     const result = this.model.resultOf?.() ?? `{"${job.elementId}Done":true}`;
     await this.#call(() => this.api.complete(job, result));
     if (job.elementId === PAYMENT_TASK) await this.#call(() => this.api.publish(job));

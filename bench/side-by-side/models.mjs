@@ -1,4 +1,4 @@
-// The models of the side-by-side benchmark, with the variables of their instances. Every task has the job type `work`.
+// The models of the side-by-side benchmark, with the variables of their instances. A task has the job type `work`, unless its model lists others.
 import { randomUUID } from 'node:crypto';
 import {
   halfAKilobyte,
@@ -18,8 +18,8 @@ export const MESSAGE_NAME = 'paid';
 
 const ORDER_TASKS = ['check', 'reserve', PAYMENT_TASK, 'ship', LAST_TASK];
 
-const task = (id) =>
-  `<bpmn:serviceTask id="${id}"><bpmn:extensionElements><zeebe:taskDefinition type="${JOB_TYPE}"/></bpmn:extensionElements></bpmn:serviceTask>`;
+const task = (id, type = JOB_TYPE) =>
+  `<bpmn:serviceTask id="${id}"><bpmn:extensionElements><zeebe:taskDefinition type="${type}"/></bpmn:extensionElements></bpmn:serviceTask>`;
 
 const flows = (...ids) =>
   ids
@@ -42,16 +42,32 @@ const oneTask = (id) =>
 const FIVE_TASK_IDS = ['check', 'reserve', 'pack', 'ship', LAST_TASK];
 const fiveTasks = (id) =>
   definitions(`<bpmn:process id="${id}" isExecutable="true">
-  <bpmn:startEvent id="start"/>${FIVE_TASK_IDS.map(task).join('\n')}<bpmn:endEvent id="end"/>
+  <bpmn:startEvent id="start"/>${FIVE_TASK_IDS.map((each) => task(each)).join('\n')}<bpmn:endEvent id="end"/>
   ${flows('start', ...FIVE_TASK_IDS, 'end')}
 </bpmn:process>`);
+
+const TEN_TASK_IDS = [...Array.from({ length: 9 }, (_, i) => `step${i + 1}`), LAST_TASK];
+const tenTasks = (id) =>
+  definitions(`<bpmn:process id="${id}" isExecutable="true">
+  <bpmn:startEvent id="start"/>${TEN_TASK_IDS.map((each) => task(each, each)).join('\n')}<bpmn:endEvent id="end"/>
+  ${flows('start', ...TEN_TASK_IDS, 'end')}
+</bpmn:process>`);
+
+/** Each task has its own worker, which takes `workMs` and returns three variables. */
+export const TEN_TASKS = {
+  resources: { 'ten-tasks.bpmn': tenTasks('ten-tasks') },
+  jobTypes: TEN_TASK_IDS,
+  variablesOf: halfAKilobyte,
+  resultOf: () => JSON.stringify(randomFields(3)),
+  workMs: 30,
+};
 
 const REALISTIC = definitions(`<bpmn:message id="payment" name="${MESSAGE_NAME}">
   <bpmn:extensionElements><zeebe:subscription correlationKey="=orderId"/></bpmn:extensionElements>
 </bpmn:message>
 <bpmn:process id="realistic" isExecutable="true">
   <bpmn:startEvent id="start"/>
-  ${ORDER_TASKS.map(task).join('\n')}
+  ${ORDER_TASKS.map((each) => task(each)).join('\n')}
   <bpmn:businessRuleTask id="rate">
     <bpmn:extensionElements><zeebe:calledDecision decisionId="risk" resultVariable="risk"/></bpmn:extensionElements>
   </bpmn:businessRuleTask>

@@ -67,7 +67,7 @@ export class RunningServer {
     const pids = this.#pids;
     return {
       cpuMs: sum(pids.map(cpuMsOf)),
-      ...(this.#programs.length > 1 && this.#cpuMsOfBrokers),
+      ...(this.#programs.length > 1 && this.#usageOfBrokers),
       writtenKb: sum(pids.map(writtenKbOf)),
       contextSwitches: sum(pids.map(contextSwitchesOf)),
     };
@@ -184,11 +184,13 @@ export class RunningServer {
     return sum(await Promise.all(this.managementPorts.map(sumOfBroker)));
   }
 
-  /** Each figure includes the broker's `nats-server`, which runs on the same machine. */
-  get #cpuMsOfBrokers() {
-    return Object.fromEntries(
-      this.#programs.map((program, nodeId) => [`cpuMsOfBroker${nodeId}`, sum(pidsOf(program).map(cpuMsOf))]),
-    );
+  /** The CPU time of a broker includes its `nats-server`, which runs on the same machine. The written bytes do not. */
+  get #usageOfBrokers() {
+    const pids = this.#programs.map(pidsOf);
+    return {
+      ...Object.fromEntries(pids.map((each, nodeId) => [`cpuMsOfBroker${nodeId}`, sum(each.map(cpuMsOf))])),
+      writtenKbOfBrokers: sum(pids.flatMap((each) => each.slice(0, 1)).map(writtenKbOf)),
+    };
   }
 
   get #pids() {

@@ -1,18 +1,17 @@
 // The calls of the side-by-side benchmark over each API. All products get the same client. Variables are JSON text.
 import { GrevyClient } from '@grevy/client';
 import { LightHttp } from './light-http.mjs';
-import { JOB_TYPE, MESSAGE_NAME } from './models.mjs';
+import { MESSAGE_NAME } from './models.mjs';
 
 const MESSAGE_TTL_MS = 10_000;
 const PAID = '{"isPaid":true}';
 const LONG_POLLS = 2;
-const ACTIVATION = JSON.stringify({
-  type: JOB_TYPE,
+const ACTIVATION = {
   worker: 'bench',
   timeout: 60_000,
   maxJobsToActivate: 32,
   requestTimeout: 20_000,
-});
+};
 
 function rest({ restPort, headers }) {
   const http = new LightHttp(restPort, headers);
@@ -38,8 +37,9 @@ function rest({ restPort, headers }) {
         '/v2/messages/publication',
         `{"name":"${MESSAGE_NAME}","correlationKey":"${variables.orderId}","timeToLive":${MESSAGE_TTL_MS},"variables":${PAID}}`,
       ),
-    work(handle, onFailure, retried) {
-      const activate = () => http.post('/v2/jobs/activation', ACTIVATION);
+    work(type, handle, onFailure, retried) {
+      const activation = JSON.stringify({ type, ...ACTIVATION });
+      const activate = () => http.post('/v2/jobs/activation', activation);
       const poll = async () => {
         for (;;) for (const job of JSON.parse(await retried(activate)).jobs) handle(job);
       };
@@ -71,9 +71,9 @@ function grpc({ grpcPort, headers = {}, Client = GrevyClient, worker }) {
         timeToLive: MESSAGE_TTL_MS,
         variables: PAID,
       }),
-    work: (handler) =>
+    work: (type, handler) =>
       client.openWorker({
-        type: JOB_TYPE,
+        type,
         stream: true,
         maxJobsActive: 1_000,
         ...worker,

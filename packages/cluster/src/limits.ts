@@ -65,9 +65,6 @@ export const OLDER_COPY_LISTEN_MS = 5000;
  */
 export const REQUEST_TIMEOUT_MS = 1000;
 
-/** The maximum number of entries in one read. Most reads reach the limit in bytes first. */
-export const MAX_READ_ENTRIES = 256;
-
 /** The pauses before successive restarts of a `nats-server` that has exited. The last pause repeats. */
 export const RESTART_PAUSES_MS = [100, 1000, 5000] as const;
 
@@ -149,12 +146,8 @@ export const EXPORTERS_RETRY_MS = 1000;
 /** Failed attempts to start the exporters are logged as an error after this time, which outlasts an election, and then this often. */
 export const EXPORTERS_ERROR_MS = 30_000;
 
-/**
- * How long a replica collects commits before it passes them to its read model in one batch (ADR 48). A follower can wait longer,
- * because its read model is queried only while the leader's is unavailable, and such a query ends the wait.
- */
-export const LEADER_EXPORT_DELAY_MS = 15;
-export const FOLLOWER_EXPORT_DELAY_MS = 1_000;
+/** How long a replica collects commits before it passes them to its read model in one batch (ADR 48). */
+export const OWN_EXPORT_DELAY_MS = 15;
 
 /**
  * Committed records are passed to the read model after a delay, or at once when this many are waiting. This limits the memory
@@ -168,8 +161,16 @@ export const MAX_DELAYED_RECORDS = 20_000;
  */
 export const OWN_POSITIONS_PERIOD_MS = 4_000;
 
-/** How long a follower pauses after it has replayed the newest log entry, so that it can read the next entries in one batch. */
-export const REPLAY_PAUSE_MS = 100;
+/**
+ * A follower fetches the log at this interval, or as soon as the leader's heartbeat shows that `MAX_UNFETCHED_RECORDS` are
+ * waiting. That limits what a successor has to replay before it leads.
+ */
+export const FETCH_PERIOD_MS = 1_000;
+export const MAX_UNFETCHED_RECORDS = 2_000;
+
+/** How long a query, a candidacy or a stop waits for a follower's fetch, and the pause before a needed fetch is repeated. */
+export const FETCH_TIMEOUT_MS = 700;
+export const FETCH_RETRY_MS = 10;
 
 /** Pause before the next attempt to get a snapshot that could not be read. */
 export const SNAPSHOT_RETRY_MS = 1000;
@@ -228,8 +229,8 @@ export const FIRST_LEADER_MS = 5000;
  */
 export const CANDIDATE_STEP_MS = 150;
 
-/** A follower counts as caught up while it has everything that the leader had this long ago. */
-export const CAUGHT_UP_WITHIN_MS = 2000;
+/** A follower counts as caught up while it has everything that the leader had this long ago. It spans two fetches. */
+export const CAUGHT_UP_WITHIN_MS = 3000;
 
 /**
  * Rebalancing transfers leadership back to the preferred replicas one partition at a time. Each partition gets a time slot of

@@ -294,7 +294,6 @@ export async function clusterOn<Nats extends NatsOfBroker>(
           connection,
           stream,
           subject: `${prefix}log.${partitionId}`,
-          tailSubject: `${prefix}tail.${partitionId}`,
           onLimit,
         });
       entriesOf.set(partitionId, entries);

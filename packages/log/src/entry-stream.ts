@@ -13,12 +13,10 @@ export interface EntryStream {
   /** Reads the oldest entry at or after `from` from the stream's leader. Returns undefined if there is none. */
   firstEntry(from: number): Promise<StreamEntry | undefined>;
   /**
-   * Reads entries from any replica, up to that replica's end. The replica may lag, and may still lack older entries too. It may
+   * Reads at most `MAX_READ_ENTRIES` from any replica, up to its end. The replica may lag, and may still lack older entries too. It may
    * even be on a lost machine, and the read then fails after a timeout.
    */
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry>;
-  /** Calls the listener with each newly stored entry, although some may be missed. Returns a function that unsubscribes. */
-  onTail(listener: (entry: StreamEntry) => void): () => void;
   purgeBefore(entry: number): Promise<void>;
 }
 

@@ -22,3 +22,4 @@ export { decodeRecords, encodeRecords } from './record-batch.js';
 export { readLog } from './read-log.js';
 export { crc32 } from './checksum.js';
 export { createDirectory, moveDurably, syncDirectory } from './directories.js';
+export { MAX_READ_ENTRIES } from './limits.js';

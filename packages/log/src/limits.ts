@@ -25,6 +25,12 @@ export const MAX_SPARE_SEGMENTS = 2;
 export const MIN_READ_BYTES = 16 * 1024;
 export const MAX_READ_BYTES = 1024 * 1024;
 
+/** The maximum number of entries in one read of a replicated log. Most reads reach the limit in bytes first. */
+export const MAX_READ_ENTRIES = 256;
+
+/** A follower sends its fetch again after this time without a response. */
+export const REPEATED_FETCH_MS = 200;
+
 /** Bytes of one read while a position is searched in a replicated log. */
 export const SEARCH_READ_BYTES = 64 * 1024;
 
@@ -72,13 +78,13 @@ export const FAILOVER_MS = 15_000;
  */
 export const LOST_AFTER_MS = 30_000;
 
-/** The interval at which an idle follower polls for new entries, because announcements may get lost. */
+/** The interval at which a reader polls for new entries while its broker announces none. */
 export const IDLE_READ_MS = 1000;
 
 /** The delay before an announced entry is read again if the queried replica does not have it yet. */
 export const BEHIND_READ_MS = 5;
 
-/** The maximum bytes of new entries buffered for a busy follower. Beyond this, the follower reads them from the stream. */
+/** The maximum bytes of new entries buffered for a busy exporter. Beyond this, it reads them from the stream. */
 export const MAX_TAIL_BYTES = 16 * 1024 * 1024;
 
 /** How long a closing log waits for an unresponsive stream. */

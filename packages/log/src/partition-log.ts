@@ -113,15 +113,10 @@ export interface PartitionLog {
 /** The options for following a log. Only a replicated log uses them. */
 export interface FollowOptions {
   /**
-   * Returns true if the caller knows from another source that it has not missed a batch. The log then need not poll for missed
-   * batches.
+   * Makes this reader the one that fetches the log for its broker. It is awaited between two fetches, and is told whether the
+   * last one has reached the end of the log, or has failed.
    */
-  readonly isAtEnd?: () => boolean;
-  /**
-   * A hook with which the caller can pause reading. The reader awaits it whenever it has delivered the newest batch, and an abort
-   * does not end that wait. The log buffers the batches that arrive meanwhile.
-   */
-  readonly pause?: () => Promise<void> | undefined;
+  readonly pause?: (isAtEnd: boolean) => Promise<void>;
 }
 
 export interface FollowedBatch extends LogBatch {

@@ -55,7 +55,6 @@ describePartitionLog('StreamLog on a faulty stream', () =>
     maxDelayMs: 40,
     lostRequests: 0.05,
     lostAnswers: 0.05,
-    lostAnnouncements: 0.2,
     mostBehind: 2,
   }),
 );

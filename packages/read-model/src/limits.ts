@@ -68,8 +68,13 @@ export const MAX_KEPT_MODEL_BYTES = 256 * 1024;
  */
 export const MAX_CHECKED_EXACT_MATCHES = 50;
 
-/** Milliseconds after which a change is written although no query has needed it. */
+/**
+ * A change that no query has needed is written after `UNREAD_WRITE_DELAY_MS`. It is written after `MAX_WRITE_DELAY_MS` if an
+ * export or the log of incidents needs it, or if `MAX_UNREAD_RECORDS` are waiting.
+ */
+export const UNREAD_WRITE_DELAY_MS = 5_000;
 export const MAX_WRITE_DELAY_MS = 1_000;
+export const MAX_UNREAD_RECORDS = 2_000;
 
 /** The minimum number of milliseconds between two transactions that readers trigger. */
 export const WRITE_PAUSE_MS = 50;

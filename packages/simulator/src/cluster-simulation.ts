@@ -35,7 +35,6 @@ const SLOW_STREAM: StreamFaults = {
   maxDelayMs: 1000,
   lostRequests: 0.05,
   lostAnswers: 0.05,
-  lostAnnouncements: 0.1,
   mostBehind: 3,
   mostMissing: 3,
 };
@@ -103,9 +102,8 @@ class SimulatedCluster {
       (name) => new SimulatedClients(name, runtime, this.#network),
     );
     for (const clients of this.#clients) clients.peers = this.#clients;
-    const reader = new SimulatedProcess(runtime);
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++) {
-      this.#events.follow(this.#brokers.log(partitionId, reader)).catch(fail);
+      this.#events.follow(this.#brokers.observe(partitionId)).catch(fail);
     }
   }
 

@@ -1,8 +1,9 @@
 /** Reads from the logs of a simulated cluster which events have happened, and checks that each has happened once. */
-import { decodeRecords, LOG_START, type PartitionLog } from '@grevy/log';
+import { decodeRecords, LOG_START } from '@grevy/log';
 import { keyToText, type AnyRecord } from '@grevy/protocol';
 import type { BatchOperationEvents } from './batch-operation-events.js';
 import type { DeliveredCommands } from './delivered-commands.js';
+import type { ObservedLog } from './observed-log.js';
 
 export class ConfirmedEvents {
   /** The keys of the process instances that have completed. */
@@ -31,7 +32,7 @@ export class ConfirmedEvents {
    * Follows a log while it grows, because compaction would remove its beginning before the simulation ends.
    * @throws {Error} if an event occurs twice
    */
-  async follow(log: PartitionLog): Promise<never> {
+  async follow(log: ObservedLog): Promise<never> {
     for await (const { payload, leader } of log.follow(LOG_START, new AbortController().signal)) {
       if (leader !== undefined) this.epochs += 1;
       const records = payload.length > 0 ? decodeRecords(payload) : [];

@@ -49,7 +49,6 @@ class LogCluster {
       maxDelayMs: 1 + 100 * runtime.random() ** 3,
       lostRequests: 0.02 * runtime.random(),
       lostAnswers: 0.02 * runtime.random(),
-      lostAnnouncements: 0.2 * runtime.random(),
       mostBehind: 3,
     });
     this.failed = new Promise((_, reject) => {

@@ -17,6 +17,7 @@ import { ReplicaStates } from './replica-states.js';
 import { SimulatedConfiguration } from './scaling/simulated-configuration.js';
 import type { SimulatedNetwork } from './simulated-channel.js';
 import { SimulatedDisk } from './simulated-disk.js';
+import { type ObservedLog, observedLog } from './observed-log.js';
 import { SimulatedProcess } from './simulated-process.js';
 import { SimulatedSnapshots } from './simulated-snapshots.js';
 import { NO_FAULTS, SimulatedStream } from './simulated-stream.js';
@@ -248,6 +249,10 @@ export class SimulatedBrokers {
   log(partitionId: number, process: SimulatedProcess): StreamLog {
     const stream = this.#stream(partitionId).connect(process);
     return new StreamLog({ partitionId, stream, runtime: process });
+  }
+
+  observe(partitionId: number): ObservedLog {
+    return observedLog(partitionId, this.#stream(partitionId), this.runtime);
   }
 
   /**

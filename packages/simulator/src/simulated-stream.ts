@@ -8,7 +8,6 @@ import type { LogSize } from '@grevy/cluster';
 import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import type { Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
-import { SimulatedProcess } from './simulated-process.js';
 
 export interface StreamFaults {
   /** The maximum delay of a message. With 0, all messages arrive in the order in which they were sent. */
@@ -16,7 +15,6 @@ export interface StreamFaults {
   /** Shares of messages that get lost, from 0 to 1. */
   readonly lostRequests: number;
   readonly lostAnswers: number;
-  readonly lostAnnouncements: number;
   /** The maximum number of entries by which a replica lags when it serves a read. */
   readonly mostBehind: number;
   /** The maximum number of oldest entries that a replica lacks when it serves a read, as if it were still being refilled. */
@@ -31,7 +29,6 @@ export const NO_FAULTS: StreamFaults = {
   maxDelayMs: 1,
   lostRequests: 0,
   lostAnswers: 0,
-  lostAnnouncements: 0,
   mostBehind: 0,
 };
 
@@ -59,7 +56,7 @@ export class SimulatedStream {
   #hasLeader = true;
   /** The number of committed entries at the end of the stream that a newly elected leader has not applied yet. */
   #unapplied = 0;
-  readonly #listeners = new Set<(entry: StreamEntry) => void>();
+  readonly #waiting: (() => void)[] = [];
 
   constructor(
     private readonly runtime: Runtime,
@@ -168,9 +165,9 @@ export class SimulatedStream {
     this.#first += released.length;
   }
 
-  onEntry(listener: (entry: StreamEntry) => void): () => void {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
+  /** Resolves when the stream has an entry after this one. */
+  async grownBeyond(entry: number): Promise<void> {
+    if (this.last <= entry) await new Promise<void>((resolve) => this.#waiting.push(resolve));
   }
 
   #commitOldest(): void {
@@ -182,7 +179,7 @@ export class SimulatedStream {
 
   #store(bytes: Uint8Array): void {
     this.#entries.push(bytes);
-    for (const listener of this.#listeners) listener({ entry: this.last, bytes });
+    for (const resolve of this.#waiting.splice(0)) resolve();
   }
 }
 
@@ -240,17 +237,6 @@ export class SimulatedConnection implements EntryStream {
       });
     });
     yield* entries;
-  }
-
-  onTail(listener: (entry: StreamEntry) => void): () => void {
-    const stop = this.stream.onEntry((entry) => {
-      if (this.process instanceof SimulatedProcess && this.process.isKilled) {
-        stop();
-        return;
-      }
-      if (this.outside.random() >= this.stream.faults.lostAnnouncements) this.#answer(() => listener(entry));
-    });
-    return stop;
   }
 
   async purgeBefore(entry: number): Promise<void> {

@@ -35,7 +35,7 @@ async function inCluster(story, hearing = (channel) => channel) {
   });
   const records = [];
   void (async () => {
-    for await (const { payload } of brokers.log(1, outside).follow(LOG_START, new AbortController().signal))
+    for await (const { payload } of brokers.observe(1).follow(LOG_START, new AbortController().signal))
       if (payload.length > 0) records.push(...decodeRecords(payload));
   })();
   const leaderId = () => NODE_IDS.find((nodeId) => brokers.isUp(nodeId) && brokers.leads(nodeId, 1));

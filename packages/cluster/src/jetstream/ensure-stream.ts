@@ -11,7 +11,7 @@ import { untilAnswered, type WaitingOptions } from './until-answered.js';
 export interface StreamDefinition {
   readonly name: string;
   readonly subjects: readonly string[];
-  /** The subject on which the stream republishes each stored message. */
+  /** The subject on which the stream republishes each stored message. The brokers of 2.1.0 need it, also after a rollback. */
   readonly tailSubject?: string;
   readonly replicas: number;
   /**

@@ -3,11 +3,10 @@ import type { EntryStream, PublishOutcome, StreamEntry } from '@grevy/log';
 import { messageOf } from '@grevy/protocol/message-of';
 import { headers, type NatsConnection } from '@nats-io/transport-node';
 import { REQUEST_TIMEOUT_MS, TRANSFER_REQUEST_TIMEOUT_MS } from '../limits.js';
-import { subscribeLasting } from '../nats/lasting-subscription.js';
 import { jetStreamLimit } from '../nats/nats-limits.js';
 import { LeaderRequests } from './leader-requests.js';
 import { HeldAppends } from './held-appends.js';
-import { entryOf, entryOfLeader, readOnce } from './read-subject.js';
+import { entryOfLeader, readOnce } from './read-subject.js';
 import {
   JetStreamError,
   type JsonObject,
@@ -22,8 +21,6 @@ export interface JetStreamEntriesOptions {
   readonly stream: string;
   /** Where entries are published. */
   readonly subject: string;
-  /** The subject on which the stream republishes each stored entry. */
-  readonly tailSubject: string;
   /** Called with the reason if an entry was rejected because of a NATS limit. The log retries by itself. */
   readonly onLimit: (message: string) => void;
 }
@@ -71,11 +68,6 @@ export class JetStreamEntries implements EntryStream {
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry> {
     const { connection, stream, subject } = this.options;
     return readOnce(connection, { stream, subject, from, maxBytes });
-  }
-
-  onTail(listener: (entry: StreamEntry) => void): () => void {
-    const { connection, tailSubject } = this.options;
-    return subscribeLasting(connection, tailSubject, (message) => listener(entryOf(message)));
   }
 
   async purgeBefore(entry: number): Promise<void> {

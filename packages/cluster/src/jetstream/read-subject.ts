@@ -1,7 +1,7 @@
 /** Reads the messages of a subject. Only a response ends a read: silence is an error. */
-import type { StreamEntry } from '@grevy/log';
+import { MAX_READ_ENTRIES, type StreamEntry } from '@grevy/log';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
-import { MAX_READ_ENTRIES, REQUEST_TIMEOUT_MS } from '../limits.js';
+import { REQUEST_TIMEOUT_MS } from '../limits.js';
 import { isNoMessage, isObject, type JsonObject, requestJetStream } from './jetstream-api.js';
 
 export interface ReadRequest {

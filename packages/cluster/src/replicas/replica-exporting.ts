@@ -27,9 +27,8 @@ import type { BrokerLogger } from '@grevy/broker';
 import {
   EXPORTERS_ERROR_MS,
   EXPORTERS_RETRY_MS,
-  FOLLOWER_EXPORT_DELAY_MS,
-  LEADER_EXPORT_DELAY_MS,
   MAX_DELAYED_RECORDS,
+  OWN_EXPORT_DELAY_MS,
   OWN_POSITIONS_PERIOD_MS,
 } from '../limits.js';
 import type { Pauses } from '../roles/node-heartbeat.js';
@@ -140,8 +139,7 @@ export class ReplicaExporting {
     this.#committedPosition = Math.max(this.#committedPosition, position);
     this.#led?.notifyCommitted(this.#committedPosition);
     if (this.#committedPosition - this.#notifiedPosition >= MAX_DELAYED_RECORDS) return this.notifyOwn();
-    const delayMs = this.#isLeader ? LEADER_EXPORT_DELAY_MS : FOLLOWER_EXPORT_DELAY_MS;
-    this.#ownDelay ??= this.#options.runtime.after(delayMs, () => this.notifyOwn());
+    this.#ownDelay ??= this.#options.runtime.after(OWN_EXPORT_DELAY_MS, () => this.notifyOwn());
   }
 
   /** Notifies the exporters that run on every replica, such as the read model, of all commits without the usual delay. */

@@ -270,7 +270,7 @@ export class StreamReplica implements Replica {
   }
 
   async updateOwnExporters(): Promise<void> {
-    await this.#role.catchUp();
+    if (!(await this.#role.catchUp())) throw new Error('The replica cannot fetch the log at present.');
     this.exporting.notifyOwn();
   }
 

@@ -32,6 +32,11 @@ export class FollowerLag {
     return ownEntry === this.#leaderEntry && this.isCaughtUp(nowMs);
   }
 
+  /** Whether a leader has reported a later entry than `ownEntry`. */
+  isBehind(ownEntry: number): boolean {
+    return ownEntry < (this.#leaderEntry ?? 0);
+  }
+
   isCaughtUp(nowMs: number): boolean {
     return nowMs - this.#levelAtMs < CAUGHT_UP_WITHIN_MS;
   }

@@ -20,8 +20,9 @@ import {
 } from '@grevy/log';
 import { invariant, InvariantError, type Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
-import { HEARTBEAT_MS, LEAD_TIMEOUT_MS, STREAM_CLAIM_PERIOD_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
+import { HEARTBEAT_MS, LEAD_TIMEOUT_MS, MAX_UNFETCHED_RECORDS, STREAM_CLAIM_PERIOD_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
 import { AutoRebalance } from './auto-rebalance.js';
+import { FetchSchedule } from './fetch-schedule.js';
 import { FollowerLag } from './follower-lag.js';
 import { InheritedPauses, type PausableReplica } from './inherited-pauses.js';
 import { LeaderFailureDetector, type LeaderFailureDetectorSettings } from './leader-failure-detector.js';
@@ -29,7 +30,6 @@ import type { LeadershipSettings } from './leadership-settings.js';
 import type { Membership } from './membership.js';
 import type { NodeHeartbeat, PartitionHeartbeat, ReplicaRole } from './node-heartbeat.js';
 import { PreferredLeader } from './preferred-leader.js';
-import { ReplayPause } from './replay-pause.js';
 import { readProbes, type ReplicaProbes } from './replica-probes.js';
 import { ReplicaRanking } from './replica-ranking.js';
 import type { ReplicaSet } from './replica-set.js';
@@ -64,6 +64,7 @@ export class ReplicatedPartition {
   #role: ReplicaRole = 'follower';
   #epoch = 0;
   #entry = 0;
+  #position = 0;
   #leading: LeadingState | undefined;
   /** The log's writer; set only while this replica leads. */
   #writer: LogWriter | undefined;
@@ -71,7 +72,8 @@ export class ReplicatedPartition {
   #leadershipTransfer: LeadershipTransfer | undefined;
   readonly #successors = new Successors();
   readonly #lag = new FollowerLag();
-  readonly #replayPause: ReplayPause;
+  /** Set only while this replica reads the log as a follower. */
+  #fetches: FetchSchedule | undefined;
   readonly #ranking: ReplicaRanking;
   #claimedStreamsMs = -Infinity;
   readonly #preferredLeader: PreferredLeader;
@@ -89,7 +91,6 @@ export class ReplicatedPartition {
   constructor(options: ReplicatedPartitionOptions) {
     this.#options = options;
     const { membership, runtime, log, replicas, pausable, rebalanceDelayMs: delayMs } = options;
-    this.#replayPause = new ReplayPause(runtime);
     this.#ranking = new ReplicaRanking(replicas, membership);
     this.#preferredLeader = new PreferredLeader(replicas);
     const pauses = () => pausable?.pauses() ?? {};
@@ -146,9 +147,10 @@ export class ReplicatedPartition {
     return this.#ranking.mayLeadStream(this.#options.runtime.monotonicMs());
   }
 
-  /** See `ReplayPause.catchUp`. */
-  catchUp(): Promise<void> {
-    return this.#replayPause.catchUp();
+  /** Makes a follower fetch the log. Resolves to false if that fails, and the follower is known to lack entries. */
+  async catchUp(): Promise<boolean> {
+    const hasFetched = await this.#fetches?.catchUp();
+    return hasFetched === true || this.#role === 'leader' || !this.#lag.isBehind(this.#entry);
   }
 
   /** Makes this replica step down if it is the leader, unless no other replica could lead. */
@@ -189,7 +191,7 @@ export class ReplicatedPartition {
       }
       this.#lag.reset();
       const state = await this.#options.load();
-      this.#entry = state.cursor.entry;
+      ({ entry: this.#entry, position: this.#position } = state.cursor);
       if (this.#entry === 0) {
         this.#failureDetector.startsEmpty(this.#options.runtime.monotonicMs());
         this.#autoRebalance?.startsEmpty();
@@ -313,18 +315,18 @@ export class ReplicatedPartition {
   async #follow(state: FollowingState, lastEntry: number): Promise<void> {
     const { log, runtime } = this.#options;
     const end = new AbortController();
-    end.signal.addEventListener('abort', () => void this.catchUp());
     const stop = () => void this.catchUp().then(() => end.abort());
     const isLevel = () => state.cursor.entry >= lastEntry;
-    const isAtEnd = () => this.#lag.isAtEnd(this.#entry, runtime.monotonicMs());
-    const pauseReplay = () => (isLevel() ? this.#replayPause.wait() : undefined);
+    const fetches = new FetchSchedule(runtime, () => this.#lag.isAtEnd(this.#entry, runtime.monotonicMs()));
+    const pause = (isAtEnd: boolean) => fetches.pause(isAtEnd, !isLevel());
+    this.#fetches = fetches;
     this.#closed.signal.addEventListener('abort', stop);
     void this.#endWithoutLeader(end, isLevel);
     try {
-      for await (const batch of log.follow(state.cursor, end.signal, { isAtEnd, pause: pauseReplay })) {
+      for await (const batch of log.follow(state.cursor, end.signal, { pause })) {
         const wasLevel = isLevel();
         state.apply(batch);
-        this.#entry = batch.cursor.entry;
+        ({ entry: this.#entry, position: this.#position } = batch.cursor);
         this.#epoch = batch.epoch;
         const { leader } = batch;
         if (leader !== undefined) this.#marked(leader, batch.epoch);
@@ -334,6 +336,8 @@ export class ReplicatedPartition {
       }
     } finally {
       end.abort();
+      fetches.close();
+      this.#fetches = undefined;
       this.#notify();
       this.#closed.signal.removeEventListener('abort', stop);
     }
@@ -345,13 +349,16 @@ export class ReplicatedPartition {
    */
   async #endWithoutLeader(end: AbortController, isLevel: () => boolean): Promise<void> {
     const { runtime } = this.#options;
+    // A replica that only repeats its candidacy has fetched the log already.
+    let needsFetch = false;
     while (!end.signal.aborted) {
       const waitMs = this.#candidacyWaitMs();
       if (!this.#takesPart || (waitMs <= 0 && isLevel())) {
-        await this.catchUp();
+        if (needsFetch) await this.catchUp();
         end.abort();
         return;
       }
+      needsFetch = waitMs > 0;
       const notify = new Promise<void>((resolve) => {
         this.#notify = resolve;
       });
@@ -413,7 +420,7 @@ export class ReplicatedPartition {
       this.#outrun();
       // Read the new leader's initial entry from the log at once. Reading a new entry counts as a sign that the leader is alive.
       // A late read could therefore make a leader that has died since look alive.
-      void this.catchUp();
+      this.#fetches?.fetchNow();
     }
     this.#ranking.heard({ nodeId, fitness }, heartbeat, nowMs);
     this.#followRanking(nowMs);
@@ -432,6 +439,7 @@ export class ReplicatedPartition {
       this.#leads(nodeId, heartbeat.epoch);
       if (heartbeat.epoch < this.#failureDetector.epoch) return;
       this.#lag.leaderReported(heartbeat.entry, this.#entry, nowMs);
+      if ((heartbeat.position ?? 0) - this.#position >= MAX_UNFETCHED_RECORDS) this.#fetches?.fetchNow();
       if (replicas.ownState === 'JOINING') this.#inheritedPauses?.leaderReported(heartbeat);
       return;
     }

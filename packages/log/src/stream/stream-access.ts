@@ -10,12 +10,12 @@ import {
   FAILOVER_READ_MS,
   LOST_AFTER_MS,
   MAX_READ_BYTES,
+  MAX_READ_ENTRIES,
   PUBLISH_TIMEOUT_MS,
 } from '../limits.js';
 import { Backoff } from './backoff.js';
 import { LogError } from '../log-error.js';
 import type { LogCursor } from '../partition-log.js';
-import { StreamAnnouncements } from './stream-announcements.js';
 import { decodeEntry, lostEntry, sameBytes } from './stream-batch.js';
 
 export interface StreamAccessOptions {
@@ -36,12 +36,19 @@ export type SettledEntry =
   | { readonly kind: 'other'; readonly bytes: Uint8Array; readonly last: number }
   | { readonly kind: 'given-up'; readonly reason: string };
 
+export interface Fetched {
+  readonly entries: readonly StreamEntry[];
+  /** Whether the replica that has responded has no later entry. */
+  readonly isAtEnd: boolean;
+}
+
 export class StreamAccess {
   readonly partitionId: number;
   readonly stream: EntryStream;
   readonly runtime: Runtime;
   readonly closed: AbortSignal;
-  readonly announcements: StreamAnnouncements;
+  /** The readers that wait for entries which this broker has written or fetched, such as its exporters. */
+  readonly listeners = new Set<(entry: StreamEntry) => void>();
   readonly #lostAfterMs: number;
   #failoverUntilMs = -Infinity;
 
@@ -50,8 +57,12 @@ export class StreamAccess {
     this.stream = stream;
     this.runtime = runtime;
     this.closed = closed;
-    this.announcements = new StreamAnnouncements(stream);
     this.#lostAfterMs = lostAfterMs;
+  }
+
+  /** Passes an entry, which must be durable, to the listeners. */
+  announce(entry: StreamEntry): void {
+    for (const listener of this.listeners) listener(entry);
   }
 
   /** Notes that the partition's leader is being replaced, so its machine may be lost, and clients wait for the next reads. */
@@ -160,35 +171,47 @@ export class StreamAccess {
    * if the earlier entries have been compacted.
    */
   async read(from: number, maxBytes = MAX_READ_BYTES): Promise<readonly StreamEntry[]> {
+    return (await this.fetch(from, maxBytes)).entries;
+  }
+
+  /** Like `read`, and says whether more entries follow. */
+  async fetch(from: number, maxBytes = MAX_READ_BYTES): Promise<Fetched> {
     const entries: StreamEntry[] = [];
     const reading = this.#readInto(entries, from, maxBytes);
     if (this.runtime.monotonicMs() < this.#failoverUntilMs) {
       // NATS picks the replica at random, and also picks that of a lost machine. Only the stream's leader is known to live, but it
       // sends one entry at a time, so a replica that responds meanwhile is still preferred.
-      await withTimeout(reading, this.runtime, FAILOVER_READ_MS);
+      const hasResponded = await withTimeout(reading, this.runtime, FAILOVER_READ_MS);
       const ofLeader =
-        entries.length === 0 ? await this.stream.firstEntry(from).catch(() => undefined) : undefined;
-      if (entries.length === 0) return ofLeader === undefined ? [] : [ofLeader];
+        entries.length === 0 ? await this.stream.firstEntry(from).catch(() => null) : undefined;
+      if (entries.length === 0 && ofLeader) return { entries: [ofLeader], isAtEnd: false };
+      if (entries.length === 0) return { entries: [], isAtEnd: ofLeader === undefined || hasResponded === true };
     }
-    await reading;
+    const isWhole = await reading;
     const [first] = entries;
-    if (first === undefined) return [];
+    if (first === undefined) return { entries, isAtEnd: isWhole };
     if (first.entry > from) {
       // The requested entry may have been compacted, or this replica may be rebuilding its data and not have it yet. The stream's
       // leader is asked to find out which.
       const answer = await this.#asLeaderHasIt(from);
-      if (answer === undefined) return [];
-      if (answer.bytes !== undefined) return [{ entry: from, bytes: answer.bytes }];
+      if (answer === undefined) return { entries: [], isAtEnd: false };
+      if (answer.bytes !== undefined)
+        return { entries: [{ entry: from, bytes: answer.bytes }], isAtEnd: false };
     }
     const gap = entries.findIndex(({ entry }, index) => entry !== first.entry + index);
-    return gap < 0 ? entries : entries.slice(0, gap);
+    if (gap >= 0) return { entries: entries.slice(0, gap), isAtEnd: false };
+    // NATS also counts the headers towards the limit, so a read of half the bytes may have been cut off.
+    const byteLength = entries.reduce((sum, { bytes }) => sum + bytes.length, 0);
+    return { entries, isAtEnd: isWhole && entries.length < MAX_READ_ENTRIES && byteLength < maxBytes / 2 };
   }
 
-  async #readInto(entries: StreamEntry[], from: number, maxBytes: number): Promise<void> {
+  /** Resolves to whether the read has ended without a failure. The entries before a failure are valid. */
+  async #readInto(entries: StreamEntry[], from: number, maxBytes: number): Promise<boolean> {
     try {
       for await (const entry of this.stream.read(from, maxBytes)) entries.push(entry);
+      return true;
     } catch {
-      // The entries read before the failure are valid, and the caller reads the rest again.
+      return false;
     }
   }
 

@@ -1,10 +1,13 @@
-/** Follows a replicated log. New entries come from the stream's announcements, and missed entries are read from any replica. */
-import { afterAligned } from '@grevy/runtime';
+/**
+ * Follows a replicated log. A replica fetches new entries in batches from any replica of the stream, and announces them to the
+ * other readers of the same log. On the leader, the writer announces them.
+ */
+import type { Timer } from '@grevy/protocol';
 import type { StreamEntry } from '../entry-stream.js';
-import { BEHIND_READ_MS, IDLE_READ_MS } from '../limits.js';
+import { BEHIND_READ_MS, IDLE_READ_MS, REPEATED_FETCH_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';
 import type { FollowedBatch, FollowOptions, LogCursor } from '../partition-log.js';
-import type { StreamAccess } from './stream-access.js';
+import type { Fetched, StreamAccess } from './stream-access.js';
 import { StreamChain } from './stream-chain.js';
 import { StreamTail } from './stream-tail.js';
 
@@ -16,63 +19,74 @@ export async function* followStream(
   access: StreamAccess,
   from: LogCursor,
   signal: AbortSignal,
-  { isAtEnd, pause }: FollowOptions,
+  { pause }: FollowOptions,
 ): AsyncGenerator<FollowedBatch> {
   const chain = new StreamChain(access.partitionId, from);
   const tail = new StreamTail();
   const progress = new LogProgress();
-  const stop = access.announcements.listen((entry) => {
-    tail.push(entry);
-    progress.advance();
-  });
   const wake = () => progress.advance();
+  const hear = (entry: StreamEntry) => {
+    tail.push(entry);
+    wake();
+  };
+  if (pause === undefined) access.listeners.add(hear);
   for (const end of [signal, access.closed]) end.addEventListener('abort', wake);
   try {
     const start = await access.prove(from, () => !signal.aborted && !access.closed.aborted);
     if (typeof start === 'object') chain.refuseGap(start.entry);
+    let hasPaused = false;
     while (!signal.aborted) {
       access.refuseClosed();
       const next = tail.take(chain.nextEntry);
-      const entries = next === undefined ? await readUntil(signal, access, chain.nextEntry) : [next];
+      const { entries, isAtEnd }: Fetched =
+        next === undefined
+          ? await fetchUntil(signal, access, chain.nextEntry, hasPaused)
+          : { entries: [next], isAtEnd: tail.last === next.entry };
       for (const entry of entries) {
+        if (pause !== undefined) access.announce(entry);
         const batch = chain.accept(entry);
         if (batch !== undefined) yield batch;
         if (signal.aborted) return;
       }
-      if (pause !== undefined && next !== undefined && tail.last < chain.nextEntry) await pause();
-      // Whether this follower has read the last entry that the stream has announced. If so, it waits for the next announcement,
-      // and also polls in case that announcement gets lost.
-      const isLevel = next !== undefined && tail.last < chain.nextEntry;
-      if ((entries.length > 0 && !isLevel) || signal.aborted || access.closed.aborted) continue;
-      if (tail.last >= chain.nextEntry) await waitForProgress(access, progress, BEHIND_READ_MS);
-      else await waitForProgress(access, progress, IDLE_READ_MS, isAtEnd);
+      hasPaused = isAtEnd || entries.length === 0;
+      const isBehind = tail.last >= chain.nextEntry;
+      if (!hasPaused || (isBehind && entries.length > 0) || signal.aborted || access.closed.aborted) continue;
+      const woken = progress.next();
+      if (pause !== undefined) await Promise.race([pause(isAtEnd), woken]).finally(wake);
+      else {
+        const poll = access.runtime.after(isBehind ? BEHIND_READ_MS : IDLE_READ_MS, wake);
+        await woken;
+        poll.cancel();
+      }
     }
   } finally {
-    stop();
+    access.listeners.delete(hear);
     for (const end of [signal, access.closed]) end.removeEventListener('abort', wake);
   }
 }
 
-/** Gives up a read when the signal aborts, so that a follower does not wait for a lost replica before it tries to lead. */
-function readUntil(signal: AbortSignal, access: StreamAccess, from: number): Promise<readonly StreamEntry[]> {
-  const { promise, resolve, reject } = Promise.withResolvers<readonly StreamEntry[]>();
-  const giveUp = () => resolve([]);
-  signal.addEventListener('abort', giveUp);
-  access.read(from).then(resolve, reject);
-  return promise.finally(() => signal.removeEventListener('abort', giveUp));
-}
-
-async function waitForProgress(
-  { runtime }: StreamAccess,
-  progress: LogProgress,
-  pollMs: number,
-  skipsPoll = () => false,
-): Promise<void> {
-  const poll = (): void => {
-    if (skipsPoll()) timer = afterAligned(runtime, pollMs, poll);
-    else progress.advance();
+/**
+ * Gives up a fetch when the signal aborts, so that a follower does not wait for a lost replica before it tries to lead.
+ * @param isRepeated whether a slow fetch is sent again, because NATS may have chosen the replica of a lost machine. The reads of
+ * a long backlog are not, because each is large.
+ */
+function fetchUntil(
+  signal: AbortSignal,
+  access: StreamAccess,
+  from: number,
+  isRepeated: boolean,
+): Promise<Fetched> {
+  const { promise, resolve, reject } = Promise.withResolvers<Fetched>();
+  const giveUp = () => resolve({ entries: [], isAtEnd: false });
+  let repetition: Timer | undefined;
+  const send = () => {
+    access.fetch(from).then(resolve, reject);
+    if (isRepeated) repetition = access.runtime.after(REPEATED_FETCH_MS, send);
   };
-  let timer = runtime.after(pollMs, poll);
-  await progress.next();
-  timer.cancel();
+  signal.addEventListener('abort', giveUp);
+  send();
+  return promise.finally(() => {
+    repetition?.cancel();
+    signal.removeEventListener('abort', giveUp);
+  });
 }

@@ -15,8 +15,6 @@ export class StreamTail {
   }
 
   push(entry: StreamEntry): void {
-    // The number is validated because it comes from a message header, and any NATS client can publish such a message.
-    if (!Number.isSafeInteger(entry.entry)) return;
     const before = this.#entries.at(-1)?.entry ?? entry.entry - 1;
     if (entry.entry !== before + 1 || this.#byteLength + entry.bytes.length > MAX_TAIL_BYTES) this.#clear();
     this.#entries.push(entry);

@@ -71,7 +71,6 @@ export class StreamWriter implements LogWriter {
   ) {
     this.epoch = start.epoch;
     this.#end = start;
-    access.announcements.writerStarted(this);
   }
 
   get stalledSince(): number | undefined {
@@ -117,7 +116,7 @@ export class StreamWriter implements LogWriter {
   }
 
   async #close(): Promise<void> {
-    if (this.#pending.length === 0) return this.#ended();
+    if (this.#pending.length === 0) return;
     const drained = new Promise<void>((resolve) => {
       this.#drained = resolve;
     });
@@ -180,7 +179,7 @@ export class StreamWriter implements LogWriter {
       const { bytes, cursor } = this.#pending[0];
       invariant(cursor.entry === this.#confirmedEntry + 1, 'Appends must be confirmed in order');
       this.#confirmed = cursor;
-      this.access.announcements.announce({ entry: cursor.entry, bytes });
+      this.access.announce({ entry: cursor.entry, bytes });
       this.#pending.shift()?.resolve('durable');
       this.#progressMs = this.access.runtime.monotonicMs();
     }
@@ -222,7 +221,7 @@ export class StreamWriter implements LogWriter {
     }
     this.#state = 'fenced';
     for (const { resolve } of this.#pending.splice(0)) resolve('fenced');
-    this.#ended();
+    this.#drained?.();
     return false;
   }
 
@@ -236,12 +235,7 @@ export class StreamWriter implements LogWriter {
   /** Stops the writer for good. The appends that it rejects may be on the log all the same. */
   #fail(error: unknown): void {
     this.#failure ??= error;
-    this.#ended();
-    for (const { reject } of this.#pending.splice(0)) reject(error);
-  }
-
-  #ended(): void {
-    this.access.announcements.writerEnded(this);
     this.#drained?.();
+    for (const { reject } of this.#pending.splice(0)) reject(error);
   }
 }

@@ -51,11 +51,13 @@ export class FeedRecorder {
       .run(this.partitionId, value.counter, position - 1, highestKey, timestamp);
   }
 
+  isOn(tables: Tables): boolean {
+    return (this.#feedIn(tables)?.phase ?? 'OFF') !== 'OFF';
+  }
+
   /** Adds a write to the feed. It must run after the rows and the progress have been written. */
   write(tables: Tables, write: RecordedWrite): void {
-    const feed = tables.statements
-      .prepared<ChangeFeedRow>('SELECT * FROM changeFeeds WHERE partition = ?')
-      .get(this.partitionId);
+    const feed = this.#feedIn(tables);
     if (feed === undefined || write.isRestoring) return;
     this.#writeDeletions(tables, write);
     if (feed.phase === 'OFF') return;
@@ -73,6 +75,12 @@ export class FeedRecorder {
     this.hasGap = isRestoring;
     this.#minMs = Infinity;
     this.#maxMs = -Infinity;
+  }
+
+  #feedIn({ statements }: Tables): ChangeFeedRow | undefined {
+    return statements
+      .prepared<ChangeFeedRow>('SELECT * FROM changeFeeds WHERE partition = ?')
+      .get(this.partitionId);
   }
 
   #writeDeletions({ noted, statements }: Tables, { position, recordTimeMs }: RecordedWrite): void {

@@ -113,6 +113,7 @@ class OpenReadModel {
       file,
       controller,
       announce: () => this.#announce(),
+      hasSubscriber: () => this.#hasSubscriber,
       write: () => this.#attempt(() => this.#write()),
     });
     this.#channel = writtenChannel(settings.file);
@@ -153,6 +154,15 @@ class OpenReadModel {
       this.#channel.close();
       this.#awaited.close();
       this.#file.leave(this.#projection);
+    }
+  }
+
+  get #hasSubscriber(): boolean {
+    try {
+      return this.#projection.hasSubscriber;
+    } catch {
+      // The write that follows meets the same failure of the file, and reports it.
+      return true;
     }
   }
 

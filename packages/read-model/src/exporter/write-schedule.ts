@@ -1,7 +1,8 @@
 /**
  * Decides when a partition's changes are written to the read model's database (ADR 49). Many small transactions are costly,
  * because each rewrites the same index pages. So readers are at first only told that changes are pending. The changes are written
- * when a query needs them, or after `MAX_WRITE_DELAY_MS` at the latest.
+ * when a query needs them, and otherwise after `UNREAD_WRITE_DELAY_MS`. While the partition is busy, or somebody reads the file
+ * without asking, they are written after `MAX_WRITE_DELAY_MS`.
  */
 import type { ExporterController, ScheduledTask } from '@grevy/exporter-api';
 import {
@@ -9,10 +10,12 @@ import {
   FEW_ROWS,
   IDLE_ANNOUNCEMENT_PAUSES,
   MAX_ANNOUNCEMENT_PAUSES,
+  MAX_UNREAD_RECORDS,
   MAX_WRITE_DELAY_MS,
   MAX_WRITES_FOR_POSITION,
   QUICK_WRITES,
   RETRY_PAUSE_MS,
+  UNREAD_WRITE_DELAY_MS,
   WRITE_PAUSE_MS,
 } from '../limits.js';
 import type { Projection } from '../projection/projection.js';
@@ -27,6 +30,8 @@ export interface WriteScheduleOptions {
    * written when it runs its next query.
    */
   readonly announce: () => void;
+  /** Returns whether somebody needs the next write without asking for it. */
+  readonly hasSubscriber: () => boolean;
   /** Writes the changes. It must end by calling `written` or `failed`. */
   readonly write: () => void;
 }
@@ -59,7 +64,7 @@ export class WriteSchedule {
   projected(): void {
     this.#pausesSinceRecord = 0;
     if (this.#isFailing) return;
-    this.#latestWrite ??= this.#after(MAX_WRITE_DELAY_MS, this.options.write);
+    this.#latestWrite ??= this.#planLatestWrite(MAX_WRITE_DELAY_MS);
     if (this.#announcement === undefined) this.#planAnnouncement(1);
     this.#writeIfAwaited();
   }
@@ -95,6 +100,16 @@ export class WriteSchedule {
 
   get #isAwaited(): boolean {
     return this.#awaitedPosition > this.#publishedPosition;
+  }
+
+  #planLatestWrite(waitedMs: number): ScheduledTask {
+    const { projection, hasSubscriber, write } = this.options;
+    return this.#after(MAX_WRITE_DELAY_MS, () => {
+      // Back-pressure measures the pace of a busy partition's history by its writes, so those are not put off.
+      const isBusy = projection.position - this.#publishedPosition >= MAX_UNREAD_RECORDS;
+      if (isBusy || waitedMs >= UNREAD_WRITE_DELAY_MS || hasSubscriber()) write();
+      else this.#latestWrite = this.#planLatestWrite(waitedMs + MAX_WRITE_DELAY_MS);
+    });
   }
 
   /**

@@ -79,6 +79,11 @@ export class Projection {
     return this.tables.unwritten;
   }
 
+  /** Whether the next write has something for a reader that does not ask for it: an export, or the log of incidents. */
+  get hasSubscriber(): boolean {
+    return !this.tables.incidentNotifications.isEmpty || this.#feed.isOn(this.tables);
+  }
+
   /** How far the projection has come, counting only the records whose changes are already written to the database. */
   get progress(): Progress {
     return {

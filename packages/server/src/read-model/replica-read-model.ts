@@ -237,8 +237,10 @@ export class ReplicaReadModel {
     if (partition === undefined) return true;
     const { status } = partition;
     if (status.exporting.phase === 'PAUSED') return true;
-    if (status.isFollower === true) await partition.operate({ kind: 'update-replica-exporters' });
-    else if (this.#isLevelLeader) return true;
+    if (status.isFollower === true) {
+      const fetching = partition.operate({ kind: 'update-replica-exporters' });
+      if ((await Promise.allSettled([fetching]))[0].status === 'rejected') return false;
+    } else if (this.#isLevelLeader) return true;
     // The status is read again, because on a follower the operation `update-replica-exporters` may have advanced the confirmed
     // log position.
     const position = partition.status.confirmedPosition;

@@ -107,7 +107,7 @@ class SimulatedFailovers {
     }
     this.#retryingClients = new SimulatedClients('retrying', runtime, this.#network);
     for (let partitionId = 1; partitionId <= SIZE.partitions; partitionId++)
-      this.#events.follow(this.#brokers.log(partitionId, this.#outside)).catch(this.#fail);
+      this.#events.follow(this.#brokers.observe(partitionId)).catch(this.#fail);
   }
 
   run(): Promise<FailoverSimulationResult> {

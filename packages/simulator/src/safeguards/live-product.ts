@@ -9,7 +9,6 @@ import { CommittedLogs } from '../explorer/product/committed-logs.js';
 import { InstalledBrokers } from '../explorer/product/installed-brokers.js';
 import type { MessageReader, OpenCall } from '../explorer/product/open-call.js';
 import { ProductTime } from '../explorer/product/product-time.js';
-import { SimulatedProcess } from '../simulated-process.js';
 import { SlowHistory } from './slow-history.js';
 
 class RunningTime extends ProductTime {
@@ -45,7 +44,7 @@ export class LiveProduct {
     const { brokers, time } = this;
     const ids = Array.from({ length: this.installation.partitions }, (_, index) => index + 1);
     const logs = new CommittedLogs(onRecord);
-    for (const id of ids) logs.follow(brokers.simulated.log(id, new SimulatedProcess(time))).catch(this.fail);
+    for (const id of ids) logs.follow(brokers.simulated.observe(id)).catch(this.fail);
     const isServing = () => brokers.frontend !== undefined && ids.every((id) => brokers.isRouted(id));
     if (!(await time.runUntil(isServing, REST_TIMEOUT_MS))) throw new Error('The brokers do not start.');
     // This gives the new leaders time to raise the feature level.

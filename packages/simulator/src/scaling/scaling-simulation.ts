@@ -120,7 +120,7 @@ class SimulatedChange {
       new BatchOperationEvents(partitions),
     );
     for (let partitionId = 1; partitionId <= partitions; partitionId++) {
-      this.#events.follow(this.#brokers.log(partitionId, this.#outside)).catch(this.#fail);
+      this.#events.follow(this.#brokers.observe(partitionId)).catch(this.#fail);
     }
     this.#checkEveryVersion();
   }

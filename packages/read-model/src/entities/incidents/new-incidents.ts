@@ -24,6 +24,10 @@ export class IncidentNotifications {
   #named: NewIncident[] = [];
   #count = 0;
 
+  get isEmpty(): boolean {
+    return this.#count === 0;
+  }
+
   add({ key, value, timestamp }: ProjectedEvent<'INCIDENT'>, elementId: string): void {
     this.#count += 1;
     if (this.#named.length >= MAX_NAMED_INCIDENTS) return;

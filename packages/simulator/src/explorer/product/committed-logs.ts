@@ -1,7 +1,8 @@
 /** Collects all records that the partitions commit. They are read as they are written, because the logs get compacted. */
 import type { ReplayedBatch } from '@grevy/broker';
-import { LOG_START, type PartitionLog } from '@grevy/log';
+import { LOG_START } from '@grevy/log';
 import { decodeStoredRecords, expandDocuments, JobVariableReader, type AnyRecord } from '@grevy/protocol';
+import type { ObservedLog } from '../../observed-log.js';
 
 export class CommittedLogs {
   /** The records of all partitions, in log order within each partition. */
@@ -21,7 +22,7 @@ export class CommittedLogs {
     return this.#positions.get(partitionId) ?? 0;
   }
 
-  async follow(log: PartitionLog): Promise<void> {
+  async follow(log: ObservedLog): Promise<void> {
     const batches: ReplayedBatch[] = [];
     const jobVariables = new JobVariableReader();
     this.#batches.set(log.partitionId, batches);

@@ -9,7 +9,6 @@ import type { AnyRecord } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
 import { isChanging } from '@grevy/scaling';
 import { COORDINATING_PARTITION_ID } from '@grevy/scaling/changes';
-import { SimulatedProcess } from '../../simulated-process.js';
 import {
   MAX_ADDED_PARTITIONS,
   MAX_RECORDS,
@@ -72,9 +71,8 @@ class SimulatedProduct implements Product {
     };
     this.#brokers = new InstalledBrokers(installation, time, onError);
     const { simulated } = this.#brokers;
-    const reader = new SimulatedProcess(time);
     simulated.streams.forEach(
-      (_, index) => void this.#logs.follow(simulated.log(index + 1, reader)).catch(onError),
+      (_, index) => void this.#logs.follow(simulated.observe(index + 1)).catch(onError),
     );
   }
 
