@@ -129,15 +129,23 @@ function nanoBpm() {
   if (folder === undefined) return undefined;
   return {
     offers: ({ transport, brokers }) => transport === 'rest' && brokers === 1 && !PROFILE.signIn,
-    async start() {
+    async start(size) {
       if (!isInNamespace())
         throw new Error(`${NANO_BPM} runs only in a network namespace with loopback alone`);
-      const server = new RunningServer({ restPort: await freePort() });
-      server.run(join(folder, NANO_BPM_PROGRAM), [], {
-        PORT: server.restPort,
-        NANOBPMN_DATA_DIR: join(server.directory, 'data'),
-        NANOBPMN_DURABILITY: 'sync',
-      });
+      const ports = await Promise.all(Array.from({ length: size }, freePort));
+      const server = new RunningServer({ restPort: ports[0] });
+      const urls = ports.map((port) => `http://127.0.0.1:${port}`);
+      const cluster = { NANOBPMN_NODES: urls.join(), NANOBPMN_PARTITIONS: size, NANOBPMN_RF: size, NANOBPMN_RAFT: 1 };
+      for (const [nodeId, port] of ports.entries()) {
+        server.run(join(folder, NANO_BPM_PROGRAM), [], {
+          PORT: port,
+          NANOBPMN_DATA_DIR: join(server.directory, `data-${nodeId}`),
+          NANOBPMN_DURABILITY: 'sync',
+          ...(size > 1 && { ...cluster, NANOBPMN_NODE_ID: nodeId }),
+        });
+      }
+      const responds = (url) => fetch(`${url}/v2/topology`).then(({ ok }) => ok, () => false);
+      if (size > 1) for (const url of urls) await server.startedWhen(() => responds(url), 500);
       return server;
     },
   };

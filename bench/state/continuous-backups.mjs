@@ -2,7 +2,7 @@
 // asks of the store while it is idle, and how long its chain takes to restore.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -22,9 +22,12 @@ const ROUNDS = sizeOf('ROUNDS', 3);
 const PARTITIONS = sizeOf('PARTITIONS', 1);
 const [USER, PASSWORD] = ['benchmark', 'a-secret-of-the-benchmark'];
 
-/** Starts MinIO behind a relay, which notes each request that has been answered. */
+/**
+ * Starts MinIO behind a relay, which notes each request that has been answered. A real bucket has its own machines, so this one
+ * stays off the server's disk, and yields the cores to the server.
+ */
 async function startBucket() {
-  const [directory, port] = [temporaryDirectory(), await freePort()];
+  const [directory, port] = [mkdtempSync('/dev/shm/grevy-bench-'), await freePort()];
   mkdirSync(join(directory, 'backups'));
   const env = {
     PATH: process.env.PATH,
@@ -35,11 +38,14 @@ async function startBucket() {
     MINIO_BROWSER: 'off',
   };
   const minio = spawn(
-    process.env.GREVY_MINIO ?? 'minio',
-    ['server', '--address', `127.0.0.1:${port}`, directory],
+    'nice',
+    ['-n', '19', process.env.GREVY_MINIO ?? 'minio', 'server', '--address', `127.0.0.1:${port}`, directory],
     { env, stdio: 'ignore' },
   );
-  process.prependListener('exit', () => minio.kill('SIGKILL'));
+  process.prependListener('exit', () => {
+    minio.kill('SIGKILL');
+    rmSync(directory, { recursive: true, force: true, maxRetries: 3 });
+  });
   minio.unref();
   while (!(await fetch(`http://127.0.0.1:${port}/minio/health/ready`).catch(() => undefined))?.ok)
     await sleep(100);

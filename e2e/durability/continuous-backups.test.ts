@@ -109,6 +109,24 @@ it('goes back before a purge, and begins a new chain in the restored server, who
   await expectOrders(await start('again'), [first, second, third]);
 });
 
+it('has the work of a restored server that is stopped right after its start', async () => {
+  const { start, restore } = installation();
+  const original = await start('data');
+  await deployed(original, chargeProcess('orders'));
+  const first = await storedOrder(original, 1);
+  const beforeMistake = new Date().toISOString();
+  await order(original);
+  await original.stop();
+
+  await restore('earlier', '--to', beforeMistake);
+  const restored = await start('earlier');
+  const second = await order(restored);
+  await restored.stop();
+
+  await restore('latest', '--copy');
+  await expectOrders(await start('latest'), [first, second]);
+});
+
 it('begins a new chain when partitions are added, and the retention removes the old one', async () => {
   const { start, grevy, restore, storedFiles } = installation({
     ZEEBE_BROKER_DATA_BACKUP_CHECKPOINTINTERVAL: 'PT0.5S',

@@ -64,7 +64,6 @@ export class MovingStreams {
       connection,
       stream: 'grevy_test_log_1',
       subject: 'grevy.test.log.1',
-      tailSubject: 'grevy.test.tail.1',
       onLimit: () => undefined,
     });
     this.#log = new StreamLog({ partitionId: 1, runtime: SYSTEM_RUNTIME, stream });

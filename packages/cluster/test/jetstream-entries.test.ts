@@ -26,7 +26,6 @@ function open(intercept?) {
       connection: nats,
       stream: 'S',
       subject: 'log',
-      tailSubject: 'tail',
       onLimit,
     }),
   };

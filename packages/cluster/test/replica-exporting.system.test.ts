@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RECORDING_EXPORTER, timerRecord } from '@grevy/test-support/broker/exporting-partition';
 import { ManualClock } from '@grevy/test-support/broker/manual-clock';
-import { FOLLOWER_EXPORT_DELAY_MS, MAX_DELAYED_RECORDS } from '../src/limits.js';
+import { MAX_DELAYED_RECORDS, OWN_EXPORT_DELAY_MS } from '../src/limits.js';
 import { ReplicaExporting, type ReplicaExportingOptions } from '../src/replicas/replica-exporting.js';
 
 const POLLING = { timeout: 20_000 };
@@ -105,7 +105,7 @@ test.each([
   await writeRecords(3);
 
   for (const position of [1, 2, 3]) exporting.notifyCommitted(position);
-  await clock.advance(FOLLOWER_EXPORT_DELAY_MS - 1);
+  await clock.advance(OWN_EXPORT_DELAY_MS - 1);
   expect(exportedPosition()).toBe(-1);
   await release(clock);
 
@@ -114,7 +114,7 @@ test.each([
 
 test.each([
   ['leader', 15],
-  ['follower', 1000],
+  ['follower', 15],
 ])('given a %s, then its own exporters get a record within %i ms of virtual time', async (role, delayMs) => {
   const clock = new ManualClock();
   await open({ exporters: [{ ...recording(), runsOnEachReplica: true }], runtime: clock });
@@ -145,7 +145,7 @@ test('given a follower that receives many records, then its own exporters get th
   await writeRecords(MAX_DELAYED_RECORDS, 1_000);
 
   exporting.notifyCommitted(MAX_DELAYED_RECORDS - 1_000);
-  await clock.advance(FOLLOWER_EXPORT_DELAY_MS - 1);
+  await clock.advance(OWN_EXPORT_DELAY_MS - 1);
   expect(exportedPosition()).toBe(-1);
   exporting.notifyCommitted(MAX_DELAYED_RECORDS);
 

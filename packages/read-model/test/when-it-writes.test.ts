@@ -7,6 +7,7 @@ import { PlayedExporter } from '@grevy/exporter-api/testing';
 import { startReadModel } from '@grevy/read-model';
 import { FULL_ACCESS, NO_KEY } from '@grevy/protocol';
 import { SYSTEM_RUNTIME, VirtualRuntime } from '@grevy/runtime';
+import { ChangeFeed } from '../src/change-feed/change-feed.js';
 import ReadModelExporter from '../src/exporter/read-model-exporter.js';
 import { awaitedChannel, writtenChannel } from '../src/exporter/written.js';
 import {
@@ -15,10 +16,13 @@ import {
   IDLE_ANNOUNCEMENT_PAUSES,
   MAX_ANNOUNCED_WAIT_MS,
   MAX_ANNOUNCEMENT_PAUSES,
+  MAX_UNREAD_RECORDS,
   MAX_WRITE_DELAY_MS,
   MAX_WRITES_FOR_POSITION,
+  UNREAD_WRITE_DELAY_MS,
   WRITE_PAUSE_MS,
 } from '../src/limits.js';
+import { openDatabase } from '../src/storage/open-database.js';
 import { Scenario } from '@grevy/test-support/read-model/scenario';
 
 const MODEL = `
@@ -85,13 +89,44 @@ async function isAnnouncedWithin(ms: number, played = exporter): Promise<boolean
   return (await message).kind === 'announced';
 }
 
-it('writes changes that nobody reads once a second', async () => {
-  for (let ms = 0; ms < MAX_WRITE_DELAY_MS; ms += 100) {
+it('writes changes that nobody reads every five seconds', async () => {
+  for (let ms = 0; ms < UNREAD_WRITE_DELAY_MS; ms += 100) {
     expect(exporter.last.position).toBe(-1);
     await createOne();
     await exporter.pass(100);
   }
   expect(exporter.last.position).toBe(scenario.engine.records.at(-1)?.position);
+});
+
+it.each([
+  [
+    'the partition is busy',
+    (own) => {
+      while (own.engine.records.at(-1).position < MAX_UNREAD_RECORDS) own.create('order');
+    },
+  ],
+  ['the log of incidents needs it', (own) => own.create('broken')],
+  [
+    'an export follows the history',
+    (own) => {
+      const database = openDatabase(file);
+      new ChangeFeed(database, 1).start();
+      database.close();
+      own.create('order');
+    },
+  ],
+])('writes after one second if %s', async (_, work) => {
+  const own = new Scenario();
+  own.deploy(MODEL);
+  own.deploy(MODEL.replace('order', 'broken').replace('type=charge', 'type="=missing"'));
+  work(own);
+  await exporter.play(own.engine.records);
+  await exporter.pass(MAX_WRITE_DELAY_MS - 1);
+  expect(exporter.last.position).toBe(-1);
+
+  await exporter.pass(1);
+
+  expect(exporter.last.position).toBe(own.engine.records.at(-1).position);
 });
 
 it(
@@ -127,7 +162,7 @@ it(
     const found = readModel.find('process-instances', key, FULL_ACCESS);
     runtime.advance(MAX_ANNOUNCED_WAIT_MS);
     expect(await found).toBeUndefined();
-    await exporter.pass(MAX_WRITE_DELAY_MS);
+    await exporter.pass(UNREAD_WRITE_DELAY_MS);
 
     await expect.poll(() => changes[1]).toMatchObject({ isIncomplete: true });
     expect(await readModel.find('process-instances', key, FULL_ACCESS)).toBeDefined();
@@ -144,7 +179,7 @@ it(
       changes.length = 0;
       change();
       await exporter.play(scenario.engine.records);
-      await exporter.pass(MAX_WRITE_DELAY_MS);
+      await exporter.pass(UNREAD_WRITE_DELAY_MS);
       await expect.poll(() => changes).not.toEqual([]);
       return (await queues())[0];
     };
@@ -229,7 +264,7 @@ it(
     await other.play(scenario.engine.records.slice(0, 1));
 
     expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS, other)).toBe(false);
-    await exporter.pass(MAX_WRITE_DELAY_MS);
+    await exporter.pass(UNREAD_WRITE_DELAY_MS);
     expect(await isAnnouncedWithin(ANNOUNCEMENT_PAUSE_MS, other)).toBe(true);
     await other.stop();
   },
@@ -238,7 +273,7 @@ it(
 it('goes on writing when another partition on the thread has stopped', { tags: 'long' }, async () => {
   await (await neighbour()).stop();
   const position = await createMany();
-  await exporter.pass(MAX_WRITE_DELAY_MS);
+  await exporter.pass(UNREAD_WRITE_DELAY_MS);
   expect(exporter.last.position).toBe(position);
   expect(exporter.messages).toEqual([]);
 });

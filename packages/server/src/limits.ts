@@ -271,8 +271,9 @@ export const POINT_BARRIER = { factor: 4, minMs: 500, maxMs: 5_000 };
 /** The pause after a restore point has failed. It doubles with each failure, up to the maximum. */
 export const POINT_RETRY_MS = { first: 500, max: 8_000 };
 
-/** A server that stops waits this long for its last restore point. */
+/** A server that stops waits this long for its last restore point, and checks this often whether a chain can begin. */
 export const LAST_POINT_TIMEOUT_MS = 3_000;
+export const LAST_POINT_POLL_MS = 100;
 
 /** Continuous backups count as late when they are this much more than an interval behind. The chart's alert rules agree. */
 export const RESTORE_POINT_LATE_MS = 60_000;

@@ -126,6 +126,7 @@ export class ChainScene {
     const scheduler = {
       status: {},
       invalidate() {},
+      checkNow() {},
       refresh: async () => {
         this.#round = Promise.withResolvers();
         const manifests = await readManifests(this.store, 2).catch(() => undefined);

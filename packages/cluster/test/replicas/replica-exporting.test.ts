@@ -5,9 +5,8 @@ import { expect, it, vi } from 'vitest';
 import {
   EXPORTERS_ERROR_MS,
   EXPORTERS_RETRY_MS,
-  FOLLOWER_EXPORT_DELAY_MS,
-  LEADER_EXPORT_DELAY_MS,
   MAX_DELAYED_RECORDS,
+  OWN_EXPORT_DELAY_MS,
   OWN_POSITIONS_PERIOD_MS,
 } from '../../src/limits.js';
 import { ReplicaExporting } from '../../src/replicas/replica-exporting.js';
@@ -80,8 +79,8 @@ it("runs its own exporters in every role, and the leader's only while it leads",
 });
 
 it.each([
-  [true, LEADER_EXPORT_DELAY_MS],
-  [false, FOLLOWER_EXPORT_DELAY_MS],
+  [true, OWN_EXPORT_DELAY_MS],
+  [false, OWN_EXPORT_DELAY_MS],
 ])(
   'as a leader (%s), delays its own exporters by %i ms, unless many records wait',
   async (isLeader, delayMs) => {

@@ -7,7 +7,7 @@
  */
 import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
-import { BACKUP_CHECK_PERIOD_MS, BACKUP_LIST_MAX_AGE_MS } from '../limits.js';
+import { BACKUP_CHECK_PERIOD_MS, BACKUP_LIST_MAX_AGE_MS, BACKUP_RETRY_MS } from '../limits.js';
 import { type BackupRetention, expiredBackups } from './backup-retention.js';
 import { dueTime, firstTime, nextTime, retryTime, type Schedule } from './backup-schedule.js';
 import type { StoredBackup } from './stored-backups.js';
@@ -86,6 +86,14 @@ export class BackupScheduler {
     };
   }
 
+  /** Starts whatever is due without waiting for the next check, unless a check is running. */
+  checkNow(): void {
+    if (this.#timer === undefined) return;
+    this.#timer.cancel();
+    this.#timer = undefined;
+    void this.#check().finally(() => this.#checkLater());
+  }
+
   close(): void {
     this.#isClosed = true;
     this.#timer?.cancel();
@@ -105,9 +113,7 @@ export class BackupScheduler {
 
   #checkLater(): void {
     if (this.#isClosed) return;
-    this.#timer = this.options.runtime.after(BACKUP_CHECK_PERIOD_MS, () => {
-      void this.#check().finally(() => this.#checkLater());
-    });
+    this.#timer = this.options.runtime.after(BACKUP_CHECK_PERIOD_MS, () => this.checkNow());
   }
 
   async #check(): Promise<void> {
@@ -139,7 +145,10 @@ export class BackupScheduler {
     const failures = Math.max(failed.length, this.#failedStarts.count);
     if (failures === 0) return dueMs;
     const lastFailureMs = Math.max(failed[0]?.startedMs ?? 0, this.#failedStarts.lastMs);
-    return Math.max(dueMs, retryTime(schedule, lastFailureMs, failures));
+    // Without a chain, nothing new reaches the store until a full backup has succeeded.
+    const isUrgent = (this.options.neededMs?.(backups) ?? Infinity) < Infinity;
+    const firstPauseMs = isUrgent ? BACKUP_CHECK_PERIOD_MS : BACKUP_RETRY_MS;
+    return Math.max(dueMs, retryTime(schedule, lastFailureMs, failures, firstPauseMs));
   }
 
   async #attempt(): Promise<void> {

@@ -75,7 +75,7 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     const level = broker.bus.topology()?.featureLevel;
     return level !== undefined && hasFeature(level, 'GREVY_2_2') ? checkpointIntervalMs : undefined;
   };
-  const own = new BrokerBackup({
+  const own: BrokerBackup = new BrokerBackup({
     store,
     broker,
     readModel,
@@ -91,6 +91,7 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
     // and both have a subdirectory for each partition, so the two could collide.
     directory: join(dataDirectory, 'checkpoint-copies.tmp'),
     space,
+    onEnd: () => scheduler.invalidate(),
     transfers: options.transfers,
     logger,
   });
@@ -159,10 +160,11 @@ export async function serverBackups(options: ServerBackupOptions): Promise<Serve
       broker.bus.topology()?.upgradeBlockers?.some(({ reason }) => reason === 'OLDER') === true,
     leadsFirstPartition: () => leadsFirstPartition(broker),
   });
-  const close = () => {
+  const close = async () => {
+    // The last restore point may need a full backup first.
+    await continuous.close();
     scheduler.close();
     own.close();
-    return continuous.close();
   };
   return Object.assign(backups, { carryOut, scheduler, continuous, pointSteps, close });
 }

@@ -11,72 +11,37 @@
  * | copy | writes documents, logs, checkpoints and read models into the store, in the background |
  * | cancel | ends it at any point; nothing is written into the store afterwards |
  */
-import { readdir, rm } from 'node:fs/promises';
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  type Broker,
-  type BrokerLogger,
-  type BackupStore,
-  encodeLog,
-  type ReportProgress,
-  type Transfers,
-} from '@grevy/broker';
+import type { Broker, BrokerLogger, Transfers } from '@grevy/broker';
 import type { PartitionOperation } from '@grevy/management';
 import type { Timer } from '@grevy/protocol';
 import { messageOf } from '@grevy/protocol/message-of';
-import { missingHistoryOf, READ_MODEL_FILE, type Progress, type ReadModelImage } from '@grevy/read-model';
-import type { ObjectStorage } from '@grevy/rest';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { isAddingPartitions } from '@grevy/scaling';
-import { createDirectory, type LogBatch } from '@grevy/log';
-import { fileChunks } from '@grevy/runtime/file-chunks';
+import { createDirectory } from '@grevy/log';
 import { DATA_FILE } from '@grevy/store';
 import type { BackupStep } from '../cluster/broker-request.js';
 import { isDoneInTime } from '../cluster/is-done-in-time.js';
 import { fileBytes } from '../file-bytes.js';
-import { ABANDONED_BACKUP_MS, BACKUP_PROGRESS_PERIOD_MS, BACKUP_SLICE_BYTES } from '../limits.js';
+import { ABANDONED_BACKUP_MS, BACKUP_PROGRESS_PERIOD_MS } from '../limits.js';
 import type { ServerReadModel } from '../read-model/server-read-model.js';
-import { writeObject } from './backup-objects.js';
-import { inSlices } from './backup-slices.js';
-import type { BackupSpace } from './backup-space.js';
-import { startDocumentList } from './chain/chain-documents.js';
-import { digestOfBatch } from './chain/pieces.js';
-import { archiveOf, DOCUMENTS_ARCHIVE } from './documents-archive.js';
 import { abortWrites, exportersOf, type Manifest, readManifests, writeManifest } from './manifest.js';
-import { requireEndOfLog, verifyCheckpoint } from './verify-partition.js';
+import { type PartitionBackup, PartitionUpload, type UploadOptions } from './partition-upload.js';
 
-type Partition = Broker['partitions'][number];
-
-export interface BrokerBackupOptions {
-  readonly store: BackupStore;
+export interface BrokerBackupOptions extends UploadOptions {
   readonly broker: Pick<Broker, 'partitions' | 'configuration'>;
   /** The read model, or undefined if the server has none. */
   readonly readModel: Pick<ServerReadModel, 'isOneFile' | 'openImage' | 'progress'> | undefined;
-  /** The built-in storage of documents. */
-  readonly documents: ObjectStorage;
-  /** Returns whether this replica of the documents is damaged, in which case it lists only the documents that it still has. */
-  readonly areDocumentsDamaged?: (() => boolean) | undefined;
-  /** Returns whether continuous backups are on, so that a chain may follow the backup. */
-  readonly isContinuous?: (() => boolean) | undefined;
   readonly brokerId: number;
   readonly brokerVersion: string;
   readonly partitionsCount: number;
   /** The directory for temporary copies of checkpoints. Its contents are deleted. */
   readonly directory: string;
-  readonly space: BackupSpace;
+  /** Is called when this broker's part of a backup has ended, whether or not it is complete. */
+  readonly onEnd?: () => void;
   readonly transfers: Transfers;
   readonly logger: BrokerLogger;
-}
-
-interface PartitionBackup {
-  readonly partition: Partition;
-  manifest: Manifest;
-  image?: ReadModelImage;
-  /** The progress of the upload. The total grows with the log and the documents, whose sizes are not known in advance. */
-  readonly uploaded: { doneBytes: number; totalBytes: number };
-  report?: ReportProgress;
-  /** The read model's progress at the time when its point-in-time view was opened for the backup. */
-  progress?: Progress | undefined;
 }
 
 /** A broker takes one full backup at a time, so all of them use the same barrier. */
@@ -219,6 +184,7 @@ export class BrokerBackup {
         const common = { partitionId, backupId, brokerId, brokerVersion, partitionsCount, createdAt };
         return {
           partition,
+          directory: join(this.options.directory, String(partitionId)),
           uploaded: { doneBytes: 0, totalBytes: 0 },
           manifest: { ...common, ...ofScaled, ...origin, state: 'IN_PROGRESS', snapshotFiles: [] },
         };
@@ -242,7 +208,7 @@ export class BrokerBackup {
 
   async #copyStates(): Promise<void> {
     try {
-      await this.#each(({ partition }) => rm(this.#copyOf(partition), { recursive: true, force: true }));
+      await this.#each(({ directory }) => rm(directory, { recursive: true, force: true }));
       await this.options.space.requireForBackup(this.#parts.map(({ partition }) => partition.partitionId));
       const copies = this.#parts.map((part) => this.#tracked(part, () => this.#copyState(part)));
       // Wait until all copy operations have ended before a failure is thrown, because the cleanup after a failure removes their
@@ -255,8 +221,7 @@ export class BrokerBackup {
     }
   }
 
-  async #copyState({ partition, uploaded, report }: PartitionBackup): Promise<void> {
-    const directory = this.#copyOf(partition);
+  async #copyState({ partition, directory, uploaded, report }: PartitionBackup): Promise<void> {
     const copiedBytes = () => fileBytes(join(directory, DATA_FILE));
     await createDirectory(directory);
     const copying = partition.operate({ kind: 'begin-backup', directory });
@@ -293,12 +258,10 @@ export class BrokerBackup {
 
   async #copy(): Promise<void> {
     this.#nextProgressMs = SYSTEM_RUNTIME.monotonicMs() + BACKUP_PROGRESS_PERIOD_MS;
+    const control = { isCancelled: () => this.#isCancelled, progressed: () => this.#storeProgress() };
     for (const part of this.#parts) {
       try {
-        await this.#tracked(part, async () => {
-          if (part.partition.partitionId === 1) await this.#copyDocuments(part);
-          await this.#copyPartition(part);
-        });
+        await this.#tracked(part, async () => this.#note(part, await new PartitionUpload(part, this.options, control).run()));
       } catch (error) {
         const { partitionId } = part.partition;
         this.options.logger.error(
@@ -312,89 +275,9 @@ export class BrokerBackup {
     await this.#end();
   }
 
-  /**
-   * Uploads the documents into the backup. They are listed after the backup's barrier, so the list includes every document that
-   * the backed-up logs refer to.
-   */
-  async #copyDocuments(part: PartitionBackup): Promise<void> {
-    const { store, documents, areDocumentsDamaged, isContinuous } = this.options;
-    const keys = await documents.list('entries');
-    if (areDocumentsDamaged?.() === true)
-      throw new Error(
-        "The replica of the documents is damaged, so some may be missing. See the broker's log.",
-      );
-    if (keys.length === 0) return;
-    const uploads = new Set<string>();
-    await this.#upload(part, DOCUMENTS_ARCHIVE, addedToTotal(part, archiveOf(documents, keys, uploads)));
-    const { cut } = part.manifest;
-    const documentList =
-      isContinuous?.() === true ? await startDocumentList(store, part.manifest, uploads) : undefined;
-    part.manifest = { ...part.manifest, hasDocuments: true, cut: cut && { ...cut, documentList } };
-  }
-
-  async #copyPartition(part: PartitionBackup): Promise<void> {
-    const { partition, manifest, image } = part;
-    const directory = this.#copyOf(partition);
-    // The read model is uploaded first, so that its point-in-time view can be closed early. While the view is open, it keeps a
-    // copy of every database page that changes, and so takes more and more disk space.
-    if (image !== undefined)
-      await this.#upload(part, READ_MODEL_FILE, piecesOf(image)).finally(() => image.close());
-    const snapshotFiles = await readdir(directory);
-    for (const file of snapshotFiles)
-      await this.#upload(part, `snapshot/${file}`, fileChunks(join(directory, file), BACKUP_SLICE_BYTES));
-    let firstPosition: number | undefined;
-    let lastBatch: LogBatch | undefined;
-    const batches = async function* () {
-      for await (const batch of partition.readLog(manifest.checkpointPosition ?? 0)) {
-        firstPosition ??= batch.firstPosition;
-        lastBatch = batch;
-        yield batch;
-      }
-    };
-    await this.#upload(part, 'log', addedToTotal(part, encodeLog(batches())));
-    const lastPosition = lastBatch?.lastPosition ?? manifest.checkpointPosition ?? 0;
-    // If the log has no records, the checkpoint contains the whole state.
-    firstPosition ??= lastPosition + 1;
-    requireEndOfLog(manifest, lastPosition);
-    await verifyCheckpoint({ ...manifest, snapshotFiles, firstPosition }, directory);
-    const history = part.progress && { missingHistory: missingInBackup(part.progress, firstPosition) };
-    await this.#note(part, {
-      state: 'COMPLETED',
-      snapshotFiles,
-      firstPosition,
-      cut: manifest.cut && { ...manifest.cut, lastBatch: lastBatch && digestOfBatch(lastBatch) },
-      progress: part.uploaded,
-      ...history,
-    });
-  }
-
-  async #upload(part: PartitionBackup, object: string, bytes: AsyncIterable<Uint8Array>): Promise<void> {
-    const slices = this.#metered(part, inSlices(this.#untilCancelled(bytes)));
-    part.manifest = await writeObject(this.options.store, part.manifest, object, slices);
-  }
-
-  async *#untilCancelled(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-    for await (const piece of bytes) {
-      if (this.#isCancelled) throw new Error('The backup was cancelled.');
-      yield piece;
-    }
-  }
-
-  async *#metered(
-    { uploaded, report }: PartitionBackup,
-    slices: AsyncIterable<Uint8Array>,
-  ): AsyncGenerator<Uint8Array> {
-    for await (const slice of slices) {
-      await this.options.space.requireInStore(slice.length);
-      yield slice;
-      uploaded.doneBytes += slice.length;
-      report?.(uploaded.doneBytes, uploaded.totalBytes);
-      if (SYSTEM_RUNTIME.monotonicMs() >= this.#nextProgressMs) await this.#storeProgress();
-    }
-  }
-
   /** Writes the upload progress into the manifests, so that any broker can report the progress of the whole cluster. */
   async #storeProgress(): Promise<void> {
+    if (SYSTEM_RUNTIME.monotonicMs() < this.#nextProgressMs) return;
     await this.#each(async (part) => {
       const { state, progress } = part.manifest;
       if (state !== 'IN_PROGRESS' || progress?.doneBytes === part.uploaded.doneBytes) return;
@@ -433,14 +316,15 @@ export class BrokerBackup {
 
   async #end(): Promise<void> {
     this.#abandonment?.cancel();
-    await this.#each(async ({ partition, image }) => {
+    await this.#each(async ({ partition, directory, image }) => {
       await image?.close();
       await partition.operate({ kind: 'end-backup' }).catch(() => undefined);
-      await rm(this.#copyOf(partition), { recursive: true, force: true });
+      await rm(directory, { recursive: true, force: true });
     });
     this.#parts = [];
     this.#backupId = this.#copyingStates = this.#openingImages = this.#copying = this.#ending = undefined;
     this.#isCancelled = false;
+    this.options.onEnd?.();
   }
 
   /** Marks a partition's backup as failed. If it has failed already, the first reason is kept. */
@@ -461,10 +345,6 @@ export class BrokerBackup {
     return changed;
   }
 
-  #copyOf({ partitionId }: Partition): string {
-    return join(this.options.directory, String(partitionId));
-  }
-
   async #operate(operation: PartitionOperation): Promise<void> {
     await this.#each(({ partition }) => partition.operate(operation));
   }
@@ -472,34 +352,6 @@ export class BrokerBackup {
   async #each(work: (part: PartitionBackup) => Promise<void>): Promise<void> {
     await Promise.all(this.#parts.map(work));
   }
-}
-
-async function* piecesOf(image: ReadModelImage): AsyncGenerator<Uint8Array> {
-  for (let offset = 0; offset < image.byteLength; offset += BACKUP_SLICE_BYTES)
-    yield await image.read(offset, BACKUP_SLICE_BYTES);
-}
-
-async function* addedToTotal(
-  { uploaded }: PartitionBackup,
-  bytes: AsyncIterable<Uint8Array>,
-): AsyncGenerator<Uint8Array> {
-  for await (const piece of bytes) {
-    uploaded.totalBytes += piece.length;
-    yield piece;
-  }
-}
-
-/**
- * Returns the periods of history that the backup lacks. They include any records that were deleted from the log before the read
- * model had processed them.
- */
-function missingInBackup(progress: Progress, firstPosition: number) {
-  const { position: fromPosition, recordTimeMs: fromMs, gaps = [] } = progress;
-  if (firstPosition <= fromPosition + 1) return missingHistoryOf([progress]);
-  const until = { untilPosition: firstPosition - 1, untilMs: SYSTEM_RUNTIME.now() };
-  return missingHistoryOf([
-    { ...progress, gaps: [...gaps, { fromPosition, fromMs, ...until, isAccepted: false }] },
-  ]);
 }
 
 function nowText(): string {

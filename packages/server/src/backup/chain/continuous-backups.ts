@@ -6,11 +6,12 @@ import type { BrokerLogger } from '@grevy/broker';
 import type { Runtime, Timer } from '@grevy/protocol';
 import { backoffMs } from '@grevy/protocol/backoff';
 import { messageOf } from '@grevy/protocol/message-of';
-import { withTimeout } from '@grevy/runtime';
+import { sleep, withTimeout } from '@grevy/runtime';
 import { isAddingPartitions } from '@grevy/scaling';
 import {
   BACKUP_CHECK_PERIOD_MS,
   BACKUP_RETRY_MS,
+  LAST_POINT_POLL_MS,
   LAST_POINT_TIMEOUT_MS,
   POINT_RETRY_MS,
   RESTORE_POINT_LATE_MS,
@@ -27,7 +28,7 @@ export interface ContinuousBackupOptions extends ChainWriterOptions {
   /** Returns the interval between two points, or undefined while continuous backups are off. */
   readonly intervalMs: () => number | undefined;
   readonly leadsFirstPartition: () => boolean;
-  readonly scheduler: Pick<BackupScheduler, 'refresh' | 'invalidate' | 'status'>;
+  readonly scheduler: Pick<BackupScheduler, 'refresh' | 'invalidate' | 'checkNow' | 'status'>;
   readonly keptLog: Pick<KeptLog, 'check'>;
   readonly runtime: Pick<Runtime, 'now' | 'monotonicMs' | 'after'>;
   readonly logger: BrokerLogger;
@@ -103,13 +104,37 @@ export class ContinuousBackups {
 
   /** Writes a last point, so that the store has all of a server that was stopped in order. */
   async close(): Promise<void> {
+    const { runtime, logger } = this.options;
     this.#isClosed = true;
     this.#timer?.cancel();
-    const last = async (): Promise<void> => {
-      await this.#round;
-      if (this.#term?.failures === 0) await this.#term.writer?.extend();
-    };
-    await withTimeout(last(), this.options.runtime, LAST_POINT_TIMEOUT_MS).catch(() => undefined);
+    const late = new AbortController();
+    const isStored = await withTimeout(this.#writeLastPoint(late.signal), runtime, LAST_POINT_TIMEOUT_MS);
+    late.abort();
+    if (isStored === true || !this.#isAlone) return;
+    const reason = this.#term?.failure ?? 'The store has not responded in time.';
+    logger.warn({}, `The backup store lacks the newest work of this server until its next start. ${reason}`);
+  }
+
+  get #isAlone(): boolean {
+    return this.options.configuration().brokers.length === 1;
+  }
+
+  /** Waits for the full backup with which a chain begins, as it does after a restore. Resolves to false if it has failed. */
+  async #writeLastPoint(late: AbortSignal): Promise<boolean> {
+    const { intervalMs, leadsFirstPartition, scheduler, runtime } = this.options;
+    await this.#round;
+    const interval = intervalMs();
+    if (interval === undefined || !leadsFirstPartition()) return true;
+    const term = (this.#term ??= { sinceMs: runtime.now(), failures: 0 });
+    while (!late.aborted) {
+      const hasFailed = term.failures > 0;
+      await this.#runRound(term, interval);
+      if (term.failures === 0 && !hasFailed) return true;
+      if (term.failures === 0) continue;
+      if (term.need === undefined || !this.#isAlone || scheduler.status?.isStoreUp !== true) break;
+      await sleep(runtime, LAST_POINT_POLL_MS);
+    }
+    return false;
   }
 
   /** The ticks go on while a round waits for the store, so that the kept log is given up in time. */
@@ -180,6 +205,8 @@ export class ContinuousBackups {
       if (term.need === undefined || term.need.afterBackupId !== afterBackupId)
         term.need = { afterBackupId, dueMs: runtime.now() };
       this.#keep('none', backups);
+      // A cluster waits for the schedule's next check, because its leaders still move just after a start.
+      if (this.#isAlone) scheduler.checkNow();
       throw new Error(
         isBackingUp(backups) ? 'A full backup is being taken.' : 'A new full backup is needed.',
       );
