@@ -24,6 +24,7 @@ import { TakenFlows } from '../entities/sequence-flows/taken-flows.js';
 import { USER_TASKS_TABLE } from '../entities/user-tasks/row.js';
 import { CurrentRowBlock } from '../entities/variables/current-row-block.js';
 import { type VariableRow, VARIABLES_TABLE } from '../entities/variables/row.js';
+import { FormerValues } from '../entities/variables/former-values.js';
 import { StoredLists } from '../entities/variables/stored-lists.js';
 import { MAX_CACHED_DEFINITIONS, MAX_CACHED_ROWS, MAX_CACHED_VALUE_LENGTH } from '../limits.js';
 import { CounterTable } from '../storage/counter-table.js';
@@ -81,6 +82,7 @@ export class Tables extends TableList {
       value.length > MAX_CACHED_VALUE_LENGTH || !this.processInstances.isCached(instance),
   });
   readonly documents = this.add(new VariableDocuments(this.database, this.partitionId));
+  readonly formerValues = this.add(new FormerValues(this.database));
   readonly incidents = this.rows(INCIDENTS_TABLE);
   readonly jobs = this.rows(JOBS_TABLE);
   readonly userTasks = this.rows(USER_TASKS_TABLE);
@@ -148,6 +150,7 @@ export class Tables extends TableList {
       this.elementInstances.unwritten +
       this.variables.unwritten +
       this.documents.unwritten +
+      this.formerValues.unwritten +
       this.jobs.unwritten +
       this.userTasks.unwritten +
       this.messages.unwritten +

@@ -206,18 +206,7 @@ function writeRow(
     return false;
   }
   const wasTruncated = known.isTruncated === 1;
-  tables.statements.add(
-    `INSERT OR REPLACE INTO formerValues (variable, since, changedMs, value, isTruncated, actor, job, writer)
-     VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-    key,
-    known.since,
-    known.changedMs,
-    known.value,
-    known.isTruncated,
-    known.actor,
-    known.job,
-    known.writer,
-  );
+  tables.formerValues.add(known);
   tables.variables.change(known, current);
   return wasTruncated;
 }

@@ -11,7 +11,6 @@ import {
   END_OF_VALUE,
   firstLineFrom,
   LINE_BREAK,
-  lineAt,
   parseEntry,
   type ValueRange,
 } from './page-entries.js';
@@ -69,17 +68,22 @@ function disjointRanges(ranges: readonly ValueRange[]): readonly ValueRange[] {
 
 /** Returns a function that finds the entries that contain one of the texts, or that have only the beginning of their value. */
 function finderOf(substrings: readonly string[]): (lines: string) => readonly string[] {
-  const contains = substrings.map((text) => RegExp.escape(text)).join('|');
-  const isLong = `${END_OF_VALUE}(?<=[^${LINE_BREAK}]{${INDEXED_VALUE_LENGTH + 1}})`;
-  const pattern = new RegExp(`${contains}|${isLong}`, 'g');
+  const pattern = new RegExp(substrings.map((text) => RegExp.escape(text)).join('|'), 'g');
+  const nextMatch = (lines: string, from: number): number => {
+    pattern.lastIndex = from;
+    return pattern.exec(lines)?.index ?? Infinity;
+  };
+  // The lengths are compared here, because a pattern that counts characters takes several times as long.
   return (lines) => {
     const found: string[] = [];
-    pattern.lastIndex = 0;
-    for (let match = pattern.exec(lines); match !== null; match = pattern.exec(lines)) {
-      const start = lines.lastIndexOf(LINE_BREAK, match.index - 1) + 1;
-      const entry = lineAt(lines, start);
-      found.push(entry);
-      pattern.lastIndex = start + entry.length + 1;
+    let match = nextMatch(lines, 0);
+    for (let start = 0, end = 0; start < lines.length; start = end + 1) {
+      end = lines.indexOf(LINE_BREAK, start);
+      if (end < 0) end = lines.length;
+      const isLong =
+        end - start > INDEXED_VALUE_LENGTH && lines.lastIndexOf(END_OF_VALUE, end) - start >= INDEXED_VALUE_LENGTH;
+      if (isLong || match < end) found.push(lines.slice(start, end));
+      if (match <= end) match = nextMatch(lines, end + 1);
     }
     return found;
   };

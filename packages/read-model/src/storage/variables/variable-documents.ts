@@ -34,6 +34,8 @@ export class VariableDocuments {
   #taken: number[] = [];
   /** JSON lists of the process instances that the next write removes. */
   #removedInstances: string[] = [];
+  /** The document that was read last, since a job often overwrites several members. A write may change it. */
+  #lastRead: VariableDocument | undefined;
   #highestKey: number;
   /** The approximate number of members after the last block, including the unwritten ones. */
   #unindexedMembers: number;
@@ -85,7 +87,7 @@ export class VariableDocuments {
   /** Returns a member in the form of a row. The caller must know that no row has this key. */
   find(key: number): VariableRow | undefined {
     if (key > this.#highestKey) return undefined;
-    const document = this.#addedWith(key) ?? storedWith(this.#database, key);
+    const document = this.#addedWith(key) ?? this.#storedWith(key);
     if (document === undefined) return undefined;
     const { instance, changedMs, since, actor, names, texts } = document;
     const index = key - document.key;
@@ -117,6 +119,7 @@ export class VariableDocuments {
   /** Writes the changes. Must run inside a transaction, after whose commit the caller calls `written`. */
   write(): void {
     const database = this.#database;
+    this.#lastRead = undefined;
     this.#insertion.run(this.#added.map((each) => ({ ...each, ...storedMembers(each) })));
     removeMembers(database, this.#taken);
     if (this.#unindexedMembers >= this.sizes.membersPerBlock)
@@ -136,6 +139,12 @@ export class VariableDocuments {
   written(): void {
     [this.#added, this.#taken, this.#removedInstances, this.#unwrittenMembers] = [[], [], [], 0];
     if (this.#unindexedMembers >= this.sizes.membersPerBlock) this.#unindexedMembers = 0;
+  }
+
+  #storedWith(key: number): VariableDocument | undefined {
+    const last = this.#lastRead;
+    if (last !== undefined && key >= last.key && key < last.key + last.names.length) return last;
+    return (this.#lastRead = storedWith(this.#database, key));
   }
 
   /** The last unwritten document that begins at or before a key. */
