@@ -67,6 +67,9 @@ const CASES = {
   'suspend rest': (key) => rest(`/process-instances/${key}/suspension`, {}),
   'suspend client': (key) => client.suspendProcessInstance({ processInstanceKey: key }),
   'suspend command': (key) => grevy('suspend', key),
+  'skip rest': (key) => rest(`/grevy/element-instances/${key}/row-skip`, { path: 'lines[2]' }),
+  'skip client': (key) => client.skipRow({ elementInstanceKey: key, path: 'lines[2]' }),
+  'skip command': (key) => grevy('skip', key, 'lines[2]'),
   'events rest': (key) => rest(`/grevy/process-instances/${key}/events`),
   'events command': (key) => grevy('instance', key),
 };

@@ -11,15 +11,15 @@ export class BenchCluster {
   brokers = [];
   gateways = [];
 
-  constructor(ports, partitionsCount, env) {
-    Object.assign(this, { ports, partitionsCount, env });
+  constructor(ports, partitionsCount, env, args = []) {
+    Object.assign(this, { ports, partitionsCount, env, args });
     this.directory = temporaryDirectory();
   }
 
   /** Resolves when every broker is ready. */
-  static async start({ size, partitionsCount, env = {} }) {
+  static async start({ size, partitionsCount, env = {}, args }) {
     const ports = await Promise.all(Array.from({ length: size }, freePort));
-    const cluster = new BenchCluster(ports, partitionsCount, env);
+    const cluster = new BenchCluster(ports, partitionsCount, env, args);
     await Promise.all(ports.map((_, nodeId) => cluster.startBroker(nodeId)));
     return cluster;
   }
@@ -38,7 +38,7 @@ export class BenchCluster {
 
   /** A broker that is to be added needs a `port`. */
   async startBroker(nodeId, port) {
-    const args = ['start', '--data', this.dataOf(nodeId)];
+    const args = ['start', '--data', this.dataOf(nodeId), ...this.args];
     this.brokers[nodeId] = await startServer({ args, env: this.#environmentOf(nodeId, port) });
   }
 

@@ -135,6 +135,18 @@ export const BENCHMARKS = {
     needs: 'micromamba',
     isSlow: true,
   },
+  'ordinary-rate': {
+    file: 'cluster/ordinary-rate.mjs',
+    quick: { PRODUCTS: 'grevy', RATES: '3+monitor', SECONDS_PER_RATE: 1, WARM_UP_INSTANCES: 2 },
+    needs: 'micromamba',
+    isSlow: true,
+  },
+  'rules-reload': {
+    file: 'cluster/rules-reload.mjs',
+    quick: { RELOADS: 1, WINDOW_SECONDS: 1, RATE: 5 },
+    needs: 'nats-server',
+    isSlow: true,
+  },
   stream: { file: 'cluster/stream.mjs', quick: { APPENDS: 20 }, needs: 'nats-server', isSlow: true },
   failover: { file: 'cluster/failover.mjs', quick: { ROUNDS: 1 }, needs: 'nats-server', isSlow: true },
   'lost-machine': {

@@ -25,6 +25,17 @@ function list(kind, filters, sort = [], { from = 0, limit = 50, tenantIds, maxTo
   return (readModel) => readModel.search(kind, query);
 }
 
+/** A page of `cases.search`, for a caller who may read only this process. */
+function cases(process, ...filters) {
+  const scope = { resourceIds: [process], properties: [] };
+  const grants = { PROCESS_DEFINITION: { READ_PROCESS_INSTANCE: scope } };
+  const access = { ...FULL_ACCESS, permissions: { kind: 'granted', grants, username: 'shop', groups: [] } };
+  const query = { filters: [is('processDefinitionId', process), ...filters], order: 'DESC', limit: 100 };
+  return (_readModel, _round, stored) => stored.ask('case-page', query, access);
+}
+
+const own = (filter) => ({ ...filter, isOwn: true });
+
 /** The page behind the first one, which is asked for once. */
 function next(kind, filters, sort) {
   const filter = { kind: 'all', filters };
@@ -151,6 +162,17 @@ export function questionsAbout(file, size) {
     'values: all by business id, descending': list('process-instances', [], descending('businessId')),
     'values: all by key': list('process-instances', [], descending('processInstanceKey')),
     'values: all by end date': list('process-instances', [], ascending('endDate')),
+    'cases: of a large process': cases('process-0'),
+    'cases: of a small process': cases('process-7'),
+    'cases: running ones': cases('process-0', active),
+    'cases: with an incident': cases('process-0', is('hasIncident', true)),
+    'cases: of one customer': cases('process-0', own(variable('customerId', '$eq', `"${customerIdOf(10)}"`))),
+    'cases: with a value that a fifth has': cases('process-0', own(variable('country', '$eq', '"CH"'))),
+    'cases: of a small process with that value': cases('process-7', own(variable('country', '$eq', '"CH"'))),
+    'cases: with a comparison that few meet': cases('process-0', own(value('total', '$gt', '99990'))),
+    'cases: with a tag that many have': cases('process-0', is('tags', 'region-8')),
+    'cases: with a tag that none has': cases('process-0', is('tags', 'phone')),
+    'cases: with a business id': cases('process-0', is('businessId', 'B-4710')),
     'messages: the newest': messages({}),
     'messages: with a key': (readModel, round) =>
       messages({ correlationKey: `order-${round * 997}` })(readModel),

@@ -82,7 +82,7 @@ export class Load {
         i < count && !shouldStop();
         i += 1, dueAt += 1_000 / perSecond
       ) {
-        while (dueAt > performance.now()) await sleep(dueAt - performance.now());
+        while (dueAt > performance.now()) await sleep(Math.max(0, dueAt - performance.now()));
         const instance = this.#instanceByKey().then(() => {
           running.delete(instance);
           onEnd(performance.now() - dueAt);

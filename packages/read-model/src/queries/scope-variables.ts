@@ -33,7 +33,7 @@ export function variablesQuery(
 }
 
 /** @throws QueryError if the page is full, so that variables may be missing */
-export function allVariablesIn(page: readonly Variable[]): readonly Variable[] {
+export function allVariablesIn<Item>(page: readonly Item[]): readonly Item[] {
   if (page.length < MAX_PAGE_SIZE) return page;
   throw new QueryError(
     `Expected fewer than ${MAX_PAGE_SIZE} variables. Use the search for variables, which has pages.`,
