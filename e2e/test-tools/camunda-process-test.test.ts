@@ -1,4 +1,4 @@
-// Camunda Process Test, the Java client and the Spring starter of 8.8, as they are published.
+// Camunda Process Test, the Java client and the Spring starter, as they are published.
 import { execFile, spawn, spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -16,10 +16,12 @@ import {
 } from '@grevy/test-support/server/running-server';
 
 const MAIN = fileURLToPath(new URL('../../packages/grevy/dist/main.js', import.meta.url));
+const STARTER_VERSION = '8.8.14';
+const VERSION = process.env['GREVY_PROCESS_TEST_VERSION'] ?? STARTER_VERSION;
 const TIMEOUT_MS = 240_000;
 
-const processTests = await camundaProcessTests('ProcessTests');
-const defaultAddresses = await camundaProcessTests('DefaultAddresses');
+const processTests = await camundaProcessTests(VERSION, 'ProcessTests');
+const defaultAddresses = await camundaProcessTests(STARTER_VERSION, 'DefaultAddresses');
 const hasNamespaces = spawnSync('unshare', ['-rn', 'ip', 'link', 'set', 'lo', 'up']).status === 0;
 
 /** What the library sets for multi-tenancy when it starts a container. */
@@ -92,7 +94,10 @@ describe.skipIf(processTests === undefined)('Camunda Process Test', () => {
       ];
       expect(results, log).toEqual([...expected, ...expected]);
       // The library only logs it when it cannot reset the clock or purge.
-      expect(log).not.toMatch(/Failed to/);
+      // Version 8.10 runs without its module for coverage, which it says after each test and each class.
+      const missingModule =
+        /Failed to \w+( test)? process coverage, skipping\.\njava\.lang\.No(ClassDefFound|SuchMethod)Error/g;
+      expect(log.replaceAll(missingModule, '')).not.toMatch(/Failed to/);
     },
     TIMEOUT_MS,
   );

@@ -25,6 +25,10 @@ const REASONS = [
     tests: { 'e2e/manual/provider/keycloak.test.ts': '', 'e2e/security/keycloak.test.ts': '' },
   },
   {
+    reason: 'It downloads Prometheus, so only `npm run test:release` switches it on.',
+    tests: { 'e2e/operations/prometheus.test.ts': '' },
+  },
+  {
     reason: 'It raises 10,000 incidents in a cluster, so only `npm run test:release` switches it on.',
     tests: { 'e2e/failover/alerts.test.ts': '' },
   },

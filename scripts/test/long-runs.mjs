@@ -1,5 +1,8 @@
 // The strength of the random tests before a release. Every other command runs them with the lower counts that they have by default.
+// Some files also meet another server or a newer library here than in CI.
 // Files that run side by side start in this order, so the longest come first.
+const NEWEST_POSTGRESQL = { GREVY_POSTGRESQL_VERSION: '18.6' };
+
 export const LONG_RUNS = {
   'e2e/failover/chaos.test.ts': { GREVY_CHAOS_MINUTES: 60, GREVY_CHAOS_ORDERS: 20 },
   'e2e/history/simulated-year.test.ts': { GREVY_WORKING_DAYS: 365, GREVY_CLUSTER_WORKING_DAYS: 24 },
@@ -13,10 +16,13 @@ export const LONG_RUNS = {
   'e2e/durability/damaged-replica.test.ts': { GREVY_DAMAGES: 100 },
   'e2e/durability/erasure-deadline.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/durability/power-cut.test.ts': { GREVY_POWER_CUTS: 76, GREVY_CLUSTER_POWER_CUTS: 24 },
-  'e2e/durability/restore-points.test.ts': { GREVY_RANDOM_RUNS: 24 },
+  'e2e/durability/restore-points.test.ts': { GREVY_RANDOM_RUNS: 24, GREVY_SEAWEEDFS_VERSION: '4.18' },
   'e2e/engine/random-processes-on-threads.test.ts': { GREVY_RANDOM_RUNS: 30 },
   'e2e/exporters/killed-export.test.ts': { GREVY_KILLS: 50 },
-  'e2e/exporters/postgresql-faults.test.ts': { GREVY_RANDOM_RUNS: 30 },
+  'e2e/exporters/postgresql-faults.test.ts': { GREVY_RANDOM_RUNS: 30, ...NEWEST_POSTGRESQL },
+  'e2e/exporters/postgresql.test.ts': NEWEST_POSTGRESQL,
+  'e2e/exporters/postgresql-views.test.ts': NEWEST_POSTGRESQL,
+  'e2e/connectors/sql.test.ts': NEWEST_POSTGRESQL,
   'e2e/failover/alerts.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/failover/large-cluster.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/failover/progress.test.ts': { GREVY_ALL_FAULTS: 'true' },
@@ -30,6 +36,8 @@ export const LONG_RUNS = {
   'e2e/exporters/secured-kafka.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/manual/provider/keycloak.test.ts': { GREVY_RELEASE_TEST: 'true' },
   'e2e/security/keycloak.test.ts': { GREVY_RELEASE_TEST: 'true' },
+  'e2e/operations/prometheus.test.ts': { GREVY_RELEASE_TEST: 'true' },
+  'e2e/test-tools/camunda-process-test.test.ts': { GREVY_PROCESS_TEST_VERSION: '8.10.7' },
   'e2e/scaling/moving-streams.test.ts': { GREVY_MOVE_MEGABYTES: 200 },
   'e2e/pages/form-check.test.ts': { GREVY_RANDOM_RUNS: 600 },
   'e2e/pages/ready-roles.test.ts': { GREVY_RELEASE_TEST: 'true' },

@@ -7,6 +7,7 @@ import { FileBackupStore } from '@grevy/broker';
 import { SYSTEM_RUNTIME } from '@grevy/runtime';
 import { directoryWith } from '@grevy/test-support/mocks/temporary-files';
 import { freePort } from '@grevy/test-support/network/free-port';
+import { condaPrograms } from '@grevy/test-support/processes/tool-cache';
 import { expect, onTestFinished } from 'vitest';
 import { S3BackupStore } from '../../../packages/server/src/backup/s3-backup-store.js';
 
@@ -33,7 +34,7 @@ export function failingDirectory(): FailingStore {
   return { env, setDown, list: (prefix) => new FileBackupStore(join(directory, 'store')).list(prefix) };
 }
 
-/** A bucket on MinIO, or on SeaweedFS if GREVY_WEED names its program, behind a relay that cuts its connections. */
+/** A bucket on MinIO, or on SeaweedFS if GREVY_SEAWEEDFS_VERSION is set, behind a relay that cuts its connections. */
 export async function failingBucket(): Promise<FailingStore> {
   const [accessKey, secretKey] = ['tester', 'a-secret-of-the-tests'];
   const port = await startS3(accessKey, secretKey);
@@ -87,14 +88,14 @@ export async function failingBucket(): Promise<FailingStore> {
 async function startS3(accessKey: string, secretKey: string): Promise<number> {
   const directory = directoryWith();
   const port = await freePort();
-  const weed = process.env['GREVY_WEED'];
+  const seaweedVersion = process.env['GREVY_SEAWEEDFS_VERSION'];
   let [program, args] = [
     process.env['GREVY_MINIO'] ?? 'minio',
     ['server', '--address', `127.0.0.1:${port}`, directory],
   ];
-  if (weed === undefined) mkdirSync(join(directory, 'backups'));
+  if (seaweedVersion === undefined) mkdirSync(join(directory, 'backups'));
   else {
-    program = weed;
+    program = join(await condaPrograms('seaweedfs', seaweedVersion), 'weed');
     args = ['server', `-dir=${directory}`, '-ip=127.0.0.1', '-ip.bind=127.0.0.1', '-s3', `-s3.port=${port}`];
     args.push('-master.telemetry=false', '-s3.port.iceberg=0');
     for (const name of [

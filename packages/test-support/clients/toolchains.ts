@@ -138,13 +138,15 @@ export function javaProcessTests(): Promise<Program | undefined> {
   );
 }
 
-/** A program that uses Camunda Process Test or the Spring starter, which pom.xml names. */
+/** A program that uses Camunda Process Test or the Spring starter of that version. */
 export function camundaProcessTests(
+  version: string,
   mainClass: 'ProcessTests' | 'DefaultAddresses',
 ): Promise<Program | undefined> {
   const source = fileURLToPath(new URL('./drivers/camunda-process-test/', import.meta.url));
-  return available('Camunda Process Test', ['java', 'mvn'], () =>
-    mavenProgram('camunda-process-test', source, [], `io.grevy.testing.${mainClass}`),
+  const settings = [`-Dcamunda.version=${version}`];
+  return available(`Camunda Process Test ${version}`, ['java', 'mvn'], () =>
+    mavenProgram(`camunda-process-test-${version}`, source, settings, `io.grevy.testing.${mainClass}`),
   );
 }
 

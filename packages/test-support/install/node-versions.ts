@@ -1,6 +1,5 @@
 // The versions of Node that installed packages are tried with. They come from conda-forge, by `micromamba`.
-import { join } from 'node:path';
-import { cachedTool, execute } from '../processes/tool-cache.js';
+import { condaPrograms } from '../processes/tool-cache.js';
 
 /** The oldest version that `engines` allows. */
 export const OLDEST_NODE = '26.2.0';
@@ -16,14 +15,7 @@ export interface NodeVersion {
 /** Node in that version; undefined, with the reason printed, where it cannot be had. */
 export async function installed(version: string): Promise<NodeVersion | undefined> {
   try {
-    const directory = await cachedTool(`node-with-npm-${version}`, (target) =>
-      execute(
-        'micromamba',
-        ['create', '-q', '-y', '-p', './node', '-c', 'conda-forge', `nodejs=${version}`],
-        target,
-      ),
-    );
-    return { version, bin: join(directory, 'node/bin') };
+    return { version, bin: await condaPrograms('nodejs', version) };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     console.log(`Not tried with Node ${version}: ${reason.slice(0, 500)}`);

@@ -31,6 +31,13 @@ export function cachedTool(name: string, install: (directory: string) => Promise
   });
 }
 
+/** The directory with the programs of a package of conda-forge, which `micromamba` installs. */
+export async function condaPrograms(name: string, version: string): Promise<string> {
+  const create = ['create', '-q', '-y', '-p', './prefix', '-c', 'conda-forge', `${name}=${version}`];
+  const directory = await cachedTool(`${name}-${version}`, (target) => execute('micromamba', create, target));
+  return join(directory, 'prefix', 'bin');
+}
+
 export async function execute(
   command: string,
   args: readonly string[],

@@ -5,10 +5,15 @@ import { devNull, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { makeCertificate } from '../network/certificates.js';
 import { freePorts } from '../network/free-port.js';
+import { condaPrograms } from '../processes/tool-cache.js';
 
-export const hasPostgres = ['initdb', 'pg_ctl', 'openssl'].every(
-  (program) => spawnSync(program, ['--help']).error === undefined,
-);
+const VERSION = process.env['GREVY_POSTGRESQL_VERSION'];
+/** The programs of that version come from conda-forge. Without a version, the tests use those on the PATH. */
+const PROGRAMS = VERSION === undefined ? '' : await condaPrograms('postgresql', VERSION);
+
+export const hasPostgres =
+  VERSION !== undefined ||
+  ['initdb', 'pg_ctl', 'openssl'].every((program) => spawnSync(program, ['--help']).error === undefined);
 
 export interface PostgresServer {
   readonly port: number;
@@ -35,11 +40,12 @@ interface Account {
 
 /**
  * PostgreSQL does not run as root, so root starts it as `nobody`. But `initdb` writes to the null device, which `nobody` may not
- * do on some machines. There the server keeps the user of the test, under another ID in a user namespace.
+ * do on some machines, and `nobody` cannot reach downloaded programs in root's home. In these cases the server keeps the user of
+ * the test, under another ID in a user namespace.
  */
 function serverAccount(): Account {
   if (process.getuid?.() !== 0) return { launcher: [] };
-  if (statSync(devNull).mode & WRITABLE_BY_OTHERS)
+  if (VERSION === undefined && statSync(devNull).mode & WRITABLE_BY_OTHERS)
     return { owner: { uid: NOBODY, gid: NOBODY }, launcher: [] };
   return { launcher: ['unshare', '--user', `--map-user=${NOBODY}`, `--map-group=${NOBODY}`] };
 }
@@ -57,7 +63,13 @@ export async function startPostgres(user: string, password: string, host: string
   };
   if (owner !== undefined) chownSync(directory, owner.uid, owner.gid);
   const run = (program: string, ...args: readonly string[]): void => {
-    const [command = program, ...words] = [...launcher, program, '-D', join(directory, 'data'), ...args];
+    const [command = program, ...words] = [
+      ...launcher,
+      join(PROGRAMS, program),
+      '-D',
+      join(directory, 'data'),
+      ...args,
+    ];
     execFileSync(command, words, {
       ...owner,
       cwd: directory,

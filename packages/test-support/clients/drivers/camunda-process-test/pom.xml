@@ -8,6 +8,7 @@
   <properties>
     <camunda.version>8.8.14</camunda.version>
     <driver.directory>target</driver.directory>
+    <excluded.sources>**/DefaultAddresses.java</excluded.sources>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -29,11 +30,17 @@
       <groupId>io.camunda</groupId>
       <artifactId>camunda-process-test-java</artifactId>
       <version>${camunda.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>io.camunda</groupId>
-      <artifactId>camunda-spring-boot-starter</artifactId>
-      <version>${camunda.version}</version>
+      <!-- Mirrors of Maven Central may lack these two modules of 8.10, and the tests use neither. -->
+      <exclusions>
+        <exclusion>
+          <groupId>io.camunda</groupId>
+          <artifactId>camunda-process-test-coverage</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.camunda</groupId>
+          <artifactId>camunda-process-test-json-test-cases</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -56,6 +63,11 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.16.0</version>
+        <configuration>
+          <excludes>
+            <exclude>${excluded.sources}</exclude>
+          </excludes>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -64,4 +76,26 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- With -Dcamunda.version=8.8.14, the application with the Spring starter is built, and the stand-in for coverage is not. -->
+    <profile>
+      <id>starter</id>
+      <activation>
+        <property>
+          <name>camunda.version</name>
+          <value>8.8.14</value>
+        </property>
+      </activation>
+      <properties>
+        <excluded.sources>io/camunda/**</excluded.sources>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>io.camunda</groupId>
+          <artifactId>camunda-spring-boot-starter</artifactId>
+          <version>${camunda.version}</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
