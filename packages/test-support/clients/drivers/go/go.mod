@@ -10,7 +10,7 @@ require (
 
 require (
 	github.com/asaskevich/govalidator v0.0.0-20230301143203-a9d515a09cc2 // indirect
-	github.com/go-ozzo/ozzo-validation/v4 v4.5.0 // indirect
+	github.com/go-ozzo/ozzo-validation/v4 v4.7.0 // indirect
 	github.com/google/go-cmp v0.7.0 // indirect
 	github.com/mitchellh/go-homedir v1.1.0 // indirect
 	github.com/stretchr/testify v1.12.1 // indirect
