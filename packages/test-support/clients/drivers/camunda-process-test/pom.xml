@@ -77,7 +77,7 @@
     </plugins>
   </build>
   <profiles>
-    <!-- With -Dcamunda.version=8.8.14, the application with the Spring starter is built, and the stand-in for coverage is not. -->
+    <!-- With -Dcamunda.version=8.8.14, the application with the Spring starter is built, and the mock of coverage is not. -->
     <profile>
       <id>starter</id>
       <activation>
