@@ -121,18 +121,34 @@ export class MockNats {
 
 /** Gives each test of the file a clock that moves only in `pass` and `outcomeAfter`. */
 export function useFakeClock() {
-  beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 1_000_000 }));
+  /**
+   * The pending timers that this test has set through the runtime. `vi.getTimerCount()` also counts a timer that an earlier
+   * file of the same process has left behind, once that timer has fired and renewed itself on the fake clock.
+   */
+  const timers = new Set();
+  beforeEach(() => {
+    timers.clear();
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], now: 1_000_000 });
+  });
   afterEach(() => void vi.useRealTimers().clearAllMocks());
   const runtime = {
     now: () => Date.now(),
     monotonicMs: () => Date.now(),
     random: () => 0.5,
     after(ms: number, task: () => void) {
-      const timer = setTimeout(task, ms);
-      return { cancel: () => clearTimeout(timer) };
+      const cancel = () => {
+        timers.delete(timer);
+        clearTimeout(timer);
+      };
+      const timer = setTimeout(() => {
+        timers.delete(timer);
+        task();
+      }, ms);
+      timers.add(timer);
+      return { cancel };
     },
   };
-  return { runtime, onWaiting: vi.fn(), closed: new AbortController().signal };
+  return { runtime, timers, onWaiting: vi.fn(), closed: new AbortController().signal };
 }
 
 export const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);

@@ -7,7 +7,7 @@ import { Duplex } from 'node:stream';
 import tls from 'node:tls';
 import { VirtualRuntime } from '@grevy/runtime';
 import { directoryWith, put } from '@grevy/test-support/mocks/temporary-files';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { natsChannel } from '../src/cluster-channel.js';
 import {
   CONNECT_PAUSE_MS,
@@ -49,7 +49,7 @@ function mockRoutePort(respond: (login: object) => string, transport = net) {
 }
 
 describe('a rotation', () => {
-  const { runtime } = useFakeClock();
+  const { runtime, timers } = useFakeClock();
   const routesTo = (id: string, name: string) =>
     Array(NATS_SERVER_LIMITS.routePoolSize + 1).fill({ remote_id: id, remote_name: name, ip: '127.0.0.1' });
 
@@ -131,9 +131,9 @@ describe('a rotation', () => {
     await pass(CONNECT_PAUSE_MS);
     expect(await rounds(0)).toEqual(['accept new, dial 127.0.0.1:8 new 0', 'mask log']);
     expect([await rounds(3), secret.isRotating]).toEqual([containing('is complete'), false]);
-    expect([connection.bodiesOf('RELOAD').length, connection.subscriptions.size, vi.getTimerCount()]).toEqual(
-      [2, 1, 0],
-    );
+    expect([connection.bodiesOf('RELOAD').length, connection.subscriptions.size, timers.size]).toEqual([
+      2, 1, 0,
+    ]);
     expect(connect).toHaveBeenCalledTimes(3);
   });
 
@@ -156,7 +156,7 @@ describe('a rotation', () => {
     );
     expect(await rounds(1)).toEqual(containing('to get the same new secret'));
     closed.abort();
-    expect([connection.subscriptions.size, vi.getTimerCount()]).toEqual([1, 0]);
+    expect([connection.subscriptions.size, timers.size]).toEqual([1, 0]);
   });
 
   it('has begun once any process has switched, and then dials the advertised addresses of brokers only', async () => {
@@ -187,10 +187,7 @@ describe('a rotation', () => {
   ])('learns nothing from a route port that %s', async (_, response, ms, logins) => {
     const connect = mockRoutePort(() => response);
     expect(await outcomeAfter(ms, probeRoute('[::1]:8', [NEW, OLD], SETTINGS, runtime))).toBe('done');
-    expect([connect.mock.calls, vi.getTimerCount()]).toEqual([
-      Array(logins).fill([{ host: '::1', port: 8 }]),
-      0,
-    ]);
+    expect([connect.mock.calls, timers.size]).toEqual([Array(logins).fill([{ host: '::1', port: 8 }]), 0]);
   });
 
   it.each([undefined, 'ca'])(
