@@ -186,15 +186,19 @@ const CONFLICTING_WORK: Readonly<Record<ConflictingWork, (id: string, rows: stri
   'skipped-rows': (id, rows) =>
     `The loop '${id}' would start again with all its rows, including ${rows} that an operator has skipped.`,
   'future-rows': (id, rows) =>
-    `The loop '${id}' would end, and ${rows} that it has not started would never run. Its finished rows could no longer be compensated. To leave out only one row, skip it.`,
+    `The loop '${id}' would end, and ${rows} that it has not started would never run. To leave out only one row, skip it.`,
   'kept-result': (id) =>
     `A worker has finished '${id}' in a suspended called instance, and that step would run again. To keep the result, resume that instance.`,
+  'finished-work': (id) =>
+    `'${id}' would be terminated, so the rows or steps that have finished in it could no longer be compensated.`,
+  'left-path': (id) =>
+    `The token would end with '${id}', because no path leads on from a compensation handler or an event sub-process. The rest of its present path would never run.`,
 };
 
 export function formatMoveConflict(conflict: TokenConflictValue): string {
   const { kind, elementId, otherElementId, rowCount } = conflict;
   const formatWork = new Map(Object.entries(CONFLICTING_WORK)).get(otherElementId);
-  if (formatWork !== undefined && (kind === 'REPEATED_STEP' || kind === 'SKIPPED_STEP'))
+  if (formatWork !== undefined && ['REPEATED_STEP', 'SKIPPED_STEP', 'LOST_COMPENSATION'].includes(kind))
     return formatWork(elementId, rowCount === 1 ? '1 row' : `${rowCount || 'the'} rows`);
   if (kind === 'REPEATED_STEP')
     return `'${elementId}' may have run already, and would run again, although the move does not go back over it.`;

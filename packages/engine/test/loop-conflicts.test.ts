@@ -18,7 +18,14 @@ const around = (step: string, id = step.split(':')[0]) => `start: startEvent
   g: check -> ${id}
   h: ${id} -> ship
   k: ship -> close`;
+const UNDO = `\npaid: boundaryEvent attachedTo=pay compensatedBy=refund
+  refund: serviceTask type=refund forCompensation=true`;
 const MODELS = {
+  'compensated loop': around(SEQUENTIAL + UNDO),
+  'compensated step': around(`sub: subProcess {\n${inner(`pay: serviceTask type=pay${UNDO}`)}\n}`),
+  'compensated rows': around(
+    `sub: subProcess ${LOOP} loop.sequential=true {\n${inner(`pay: serviceTask type=pay${UNDO}`)}\n}`,
+  ),
   parallel: around(PARALLEL),
   sequential: around(SEQUENTIAL),
   'sub-process': around(`sub: subProcess {\n${inner(SEQUENTIAL)}\n}`),
@@ -91,6 +98,16 @@ it.each([
   ['looping sub-process', '++', 'pay>ship', '2 future-rows of sub'],
   ['nested loop', '2+++', 'next>pay', '1 skipped-rows of pay'],
   ['nested loop', '2++++++++', 'next>pay', ''],
+  ['compensated loop', '', 'pay>ship', '3 future-rows of pay'],
+  ['compensated loop', '+', 'pay>ship', '2 future-rows of pay, 0 finished-work of pay'],
+  ['compensated loop', '+++', 'row>ship', '0 finished-work of pay'],
+  ['compensated loop', '+', 'pay>pay', '1 finished-rows of pay, 0 finished-work of pay'],
+  ['compensated loop', '++++', 'ship>close', ''],
+  ['compensated step', '', 'pay>ship', ''],
+  ['compensated step', '+', 'next>ship', '0 finished-work of sub'],
+  ['compensated step', '+', 'next>pay', ''],
+  ['compensated rows', '++++++', 'pay>ship', '0 finished-work of sub'],
+  ['compensated rows', '+++', 'next>pay', ''],
 ])('in the model "%s", after "%s", the move %s has the conflicts "%s"', (model, actions, move, expected) => {
   expect(conflictsOf(sceneAfter(MODELS[model], actions), move)).toBe(expected);
 });

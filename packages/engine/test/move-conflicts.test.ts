@@ -10,6 +10,18 @@ const REMINDED = scope(
   'start pre a pay, remind fee',
   'remind: boundaryEvent attachedTo=a onMessage=remind correlationKey="=id" cancelActivity=false',
 );
+const COMPENSATED = scope(
+  'start pre a pay',
+  'done: boundaryEvent attachedTo=pre compensatedBy=undo\nundo: serviceTask type=undo forCompensation=true',
+);
+const handled = (interrupting: boolean) =>
+  scope(
+    'start pre pay',
+    `handler: subProcess triggeredByEvent=true {
+      asked: startEvent onMessage=remind correlationKey="=id" interrupting=${interrupting}
+      a: serviceTask type=a\n b: serviceTask type=b\n f1: asked -> a\n f2: a -> b
+    }`,
+  );
 const sub = (paths: string, attributes = '') =>
   scope('start pre sub pay', `sub: subProcess ${attributes} {\n${scope(paths)}\n}`);
 
@@ -63,6 +75,16 @@ it.each([
     'a>pay',
     'UNJOINED_TOKENS sub pay',
   ],
+  ['into a compensation handler', COMPENSATED, 'pre', 'a>undo', 'SKIPPED_STEP undo left-path'],
+  ['into an event sub-process', handled(false), '', 'pre>b', 'SKIPPED_STEP handler left-path'],
+  [
+    'onto an interrupting event sub-process',
+    handled(true),
+    '',
+    'pre>handler',
+    'SKIPPED_STEP handler left-path',
+  ],
+  ['within an event sub-process', handled(false), 'remind', 'a>b', ''],
   ['back in its branch', scope(TWO), 'pre a', 'a2>a', ''],
   ['ahead in its branch of an inclusive gateway', scope(TWO.replaceAll('and', 'or')), 'pre', 'a>a2', ''],
   ['onto an inclusive join', scope(TWO.replaceAll('and', 'or')), 'pre', 'a>or2', ''],

@@ -156,8 +156,8 @@ export const tokenConflict = object((field) => ({
    * For a join that can never fire: the last element of the branch that will get no token. For two tokens that will never be
    * joined: the element that has the second token. For a lost compensation: its boundary event in the old definition. For a new
    * one: its handler. For a moved one: the throw event that would miss it. For a step that has moved into or out of a called
-   * process: the call activity. For a repeated event: its ID in the old definition. For a listener: its job type. For a
-   * loop or a kept result that a move would harm: one of `ConflictingWork`.
+   * process: the call activity. For a repeated event: its ID in the old definition. For a listener: its job type. For
+   * other work that a move would harm: one of `ConflictingWork`.
    */
   otherElementId: field.identifier(''),
   /**
@@ -178,8 +178,14 @@ export const tokenConflict = object((field) => ({
 }));
 export type TokenConflictValue = Infer<typeof tokenConflict>;
 
-/** The work inside an element that a move can harm. Each is a conflict of its own, so that the operator accepts exactly that harm. */
-export type ConflictingWork = 'finished-rows' | 'skipped-rows' | 'future-rows' | 'kept-result';
+/** The work that a move can harm. Each is a conflict of its own, so that the operator accepts exactly that harm. */
+export type ConflictingWork =
+  | 'finished-rows'
+  | 'skipped-rows'
+  | 'future-rows'
+  | 'kept-result'
+  | 'finished-work'
+  | 'left-path';
 
 /**
  * A catch event that fires right after the migration has subscribed to it, because its timer is already due or its condition is

@@ -1,8 +1,12 @@
-/** Finds the rows of loops that a move would repeat, run in spite of a skip, or drop, and the kept results that it would repeat (spec 30 §9.2). */
+/**
+ * Finds the rows of loops that a move would repeat, run in spite of a skip, or drop, the kept results that it would repeat, and
+ * the finished work that could no longer be compensated (spec 30 §9.2).
+ */
 import {
   type ActivateInstruction,
   type ConflictingWork,
   type Key,
+  NO_KEY,
   type TokenConflictValue,
   tokenConflict,
 } from '@grevy/protocol';
@@ -26,10 +30,17 @@ interface Touched {
 export interface TouchedWork {
   readonly loops: readonly (Touched & { readonly finishedRows: number; readonly futureRows: number })[];
   readonly keptResults: readonly Touched[];
+  /** The loops and sub-processes whose finished work is compensated only if they do not get terminated. */
+  readonly compensableScopes: readonly ElementInstance[];
 }
 
 /** An element, the work in it that a move harms, and the number of such rows. */
 type Harm = readonly [elementId: string, work: ConflictingWork, count: number];
+
+const KIND_OF: Readonly<Partial<Record<ConflictingWork, TokenConflictValue['kind']>>> = {
+  'future-rows': 'SKIPPED_STEP',
+  'finished-work': 'LOST_COMPENSATION',
+};
 
 export function touchedWorkOf(root: ElementContext, terminated: readonly ElementInstance[]): TouchedWork {
   const { state } = root.processing;
@@ -52,14 +63,31 @@ export function touchedWorkOf(root: ElementContext, terminated: readonly Element
     keptResults: all
       .filter(({ jobKey }) => isFinished(state.jobs.get(jobKey)))
       .map((instance) => ({ instance, placeId: placeOf(instance) })),
+    compensableScopes: all.filter(
+      (instance) =>
+        instance.value.flowScopeKey !== NO_KEY &&
+        instance.value.processInstanceKey === root.key &&
+        hasCompensableWork(state, instance),
+    ),
   };
+}
+
+function hasCompensableWork(state: EngineState, instance: ElementInstance): boolean {
+  if (state.compensationSubscriptions.hasOpenIn(instance.key)) return true;
+  const element = state.modelElement(instance.value);
+  return (
+    element.elementType === 'MULTI_INSTANCE_BODY' &&
+    element.compensations.length > 0 &&
+    finishedRowsOf(state, instance) > 0
+  );
 }
 
 function isBody(instance: ElementInstance | undefined): boolean {
   return instance?.value.bpmnElementType === 'MULTI_INSTANCE_BODY';
 }
 
-function scopesFrom(state: EngineState, key: Key): readonly ElementInstance[] {
+/** Returns an element instance and the scopes around it, from the inside out. */
+export function scopesFrom(state: EngineState, key: Key): readonly ElementInstance[] {
   const scope = state.elementInstances.get(key);
   return scope === undefined ? [] : [scope, ...scopesFrom(state, scope.value.flowScopeKey)];
 }
@@ -84,7 +112,7 @@ function futureRowsOf(root: ElementContext, instance: ElementInstance): number {
 /** Returns the conflicts of a move that has been applied. */
 export function loopConflictsOf(
   root: ElementContext,
-  { loops, keptResults }: TouchedWork,
+  { loops, keptResults, compensableScopes }: TouchedWork,
   activated: readonly ActivateInstruction[],
   course: Course,
 ): readonly TokenConflictValue[] {
@@ -115,11 +143,14 @@ export function loopConflictsOf(
     ...keptResults
       .filter(({ placeId }) => course.reaches(placeId))
       .map(({ instance }): Harm => [instance.value.elementId, 'kept-result', 1]),
+    ...compensableScopes
+      .filter(({ key }) => !state.elementInstances.has(key))
+      .map(({ value }): Harm => [value.elementId, 'finished-work', 0]),
   ];
   const conflicts = new Map<string, TokenConflictValue>();
   for (const [elementId, otherElementId, count] of harms) {
     const id = `${elementId} ${otherElementId}`;
-    const kind = otherElementId === 'future-rows' ? 'SKIPPED_STEP' : 'REPEATED_STEP';
+    const kind = KIND_OF[otherElementId] ?? 'REPEATED_STEP';
     const rowCount = state.featureLevel.has('GREVY_2_2') ? count + (conflicts.get(id)?.rowCount ?? 0) : 0;
     conflicts.set(id, tokenConflict.create({ kind, elementId, otherElementId, rowCount }));
   }

@@ -33,6 +33,7 @@ import { type ElementInstance, isTerminating } from '../../state/element-instanc
 import { changedSinceRead } from '../expected-fields.js';
 import type { CommandHandler } from '../handler.js';
 import { canRepairInParts, startRepair } from '../process-instance-repair/repair.js';
+import { deadEndsOf } from './dead-ends.js';
 import {
   ConflictRejection,
   rejectionOf,
@@ -199,9 +200,10 @@ function applyUnlessConflicting(
     .filter((instance) => instance.value.processInstanceKey === root.key);
   const activated = [...value.activateInstructions, ...resolved.moves.map(({ activation }) => activation)];
   const targetIds = new Set(activated.map(({ elementId }) => elementId));
-  const conflicts = conflictsOfMove(root, terminated, targetIds, () =>
-    applyModification(root, value, resolved),
-  );
+  const conflicts = [
+    ...deadEndsOf(root, resolved.moves),
+    ...conflictsOfMove(root, terminated, targetIds, () => applyModification(root, value, resolved)),
+  ];
   const reason = conflictRejectionOf('modify', keyToText(root.key), conflicts, value.acceptedConflictIds);
   if (reason !== undefined) throw new UnacceptedConflictsError(new ConflictRejection(reason, conflicts));
 }

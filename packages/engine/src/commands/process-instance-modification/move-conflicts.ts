@@ -66,7 +66,12 @@ export function conflictsOfMove(
       after.get(ancestorScopeKeys.at(-1) ?? root.key)?.ids.push(elementId);
   }
   const changed = changedScopes(before, after);
-  if ([changed, touched.loops, touched.keptResults, skipNotes].every(({ length }) => length === 0)) return [];
+  if (
+    [changed, touched.loops, touched.keptResults, touched.compensableScopes, skipNotes].every(
+      ({ length }) => length === 0,
+    )
+  )
+    return [];
   const graph = tokenGraphOf(process);
   if (graph === undefined) return [tooLarge(process)];
 
