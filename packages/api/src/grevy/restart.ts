@@ -31,6 +31,7 @@ const difference = object({
     'STEPS_REPEATED',
     'VARIABLES_RESET',
     'STEP_RERUN',
+    'STEP_NOT_RERUN',
     'JOB_ACTIVATED',
     'TIMER',
     'EVENTS_MISSED',

@@ -67,6 +67,9 @@ export function planRestart({ model, ...facts }: RestartInput): RestartPlan {
   else if (process === undefined) findings.refuse('INCOMPLETE_HISTORY', null, 'Its model cannot be read.');
   else if (source.from === 'BEGINNING') planned = fromBeginning(source, process, findings);
   else planned = fromCancellation({ ...facts, process, findings });
+  for (const id of facts.rerunElementIds)
+    if (process?.elementsById.has(id) === false)
+      findings.refuse('REJECTED', null, `Its process has no element '${id}' that could run again.`);
   checkWholeInstance(facts, findings);
   const { differences, refusals } = findings;
   return { variables: wholeValuesOf(source.firstVariables), ...planned, differences, refusals };
@@ -149,6 +152,7 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
   const sourceKeys =
     skipNotes.length === 0 ? [] : [...source.elements, ...activities].map(({ key }) => key).filter(isKey);
   listMissedMessages(cancellation);
+  listNeedlessReruns(cancellation);
   const event = startEventOf(source, process);
   const hasFirstVariables =
     event !== undefined &&
@@ -186,6 +190,16 @@ function fromCancellation(cancellation: Cancellation): Pick<RestartPlan, 'start'
   }
   const start = { ...NO_START, elements, completedActivities, hasFirstVariables, skipNotes, sourceKeys };
   return { start, elementIds: [...new Set(elementIds)] };
+}
+
+/** A request for many instances names each element that any of them has to run again, so a needless one is no refusal. */
+function listNeedlessReruns({ rerunElementIds, process, findings }: Cancellation): void {
+  const rerunIds = findings.differences.flatMap(({ kind, elementId }) =>
+    kind === 'STEP_RERUN' ? elementId : [],
+  );
+  for (const id of rerunElementIds)
+    if (process.elementsById.has(id) && !rerunIds.includes(id))
+      findings.differs('STEP_NOT_RERUN', id, `'${id}' was not partly done, so naming it changes nothing.`);
 }
 
 function checkWholeInstance(

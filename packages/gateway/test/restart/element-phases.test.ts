@@ -287,3 +287,12 @@ describe('the event sub-processes of a scope', () => {
     expect(restored('p')).toMatchObject({ phase: 'RUNNING_CHILDREN', interruptingElementId, scopeIndex: -1 });
   });
 });
+
+it('refuses to rerun an element that the process lacks, and names one that was not partly done', () => {
+  const planWith = (id: string) => planAt(LOOP, {}, {}, ['e', id]);
+
+  expect(planWith('typo').refusals).toMatchObject([
+    { message: expect.stringContaining("no element 'typo'") },
+  ]);
+  expect(planWith('s')).toMatchObject({ differs: ['STEP_RERUN e', 'STEP_NOT_RERUN s'], refuses: [] });
+});
