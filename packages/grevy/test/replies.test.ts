@@ -172,15 +172,16 @@ function describeReplies(name) {
 
   it('follows the new instance of the named process through a timeout and an incident', async () => {
     const wait = { elementIds: ['accepted'], fetchVariables: ['total'] };
-    const send = (bpmnProcessId) =>
+    const send = (bpmnProcessId, elementIds = []) =>
       client.cases.requestReply({
         bpmnProcessId,
         name: 'order',
         variables: { type: 'check' },
         ...wait,
+        elementIds,
         requestTimeout: 0,
       });
-    const sent = await send('order');
+    const sent = await send('order', wait.elementIds);
     expect(sent).toMatchObject({ status: 'TIMEOUT', variables: {} });
     const reply = (more = {}) =>
       client.cases.waitForReply({ ...sent, ...wait, requestTimeout: 600_000, ...more });
@@ -208,9 +209,11 @@ function describeReplies(name) {
       reason: expect.stringMatching(/'claim'.* may be suspended/),
     });
     expect(await audits()).toBe(1);
+    await expect(send('audit', wait.elementIds)).rejects.toThrow("has an element 'accepted'");
+    expect(await audits()).toBe(1);
     const audit = await send('audit');
     const { processInstanceKey } = audit;
-    const end = reply({ ...audit, requestTimeout: 600_000 });
+    const end = reply({ ...audit, elementIds: [], requestTimeout: 600_000 });
     await client.cancelProcessInstance({ processInstanceKey });
     expect((await end).status).toBe('TERMINATED');
     expect((await client.cases.get({ processInstanceKey })).instance.processDefinitionId).toBe('audit');

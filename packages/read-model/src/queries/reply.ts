@@ -28,6 +28,7 @@ type ReplyResult =
 
 const ROW = 'SELECT outcome, document FROM replies WHERE instance = ? AND message = ?';
 const ACTIVE_INCIDENTS = `SELECT n.key FROM json_each(?) CROSS JOIN incidents n ON n.key = value WHERE n.state = ${ACTIVE}`;
+const HIDDEN_INCIDENT = 'The incident is in a called process that you may not read.';
 
 export const REPLY: QueryDefinition<ReplyQuery, ReplyResult> = {
   permission: READ_INSTANCES,
@@ -62,12 +63,14 @@ function readReply(
   const keys = [JSON.stringify(incidentKeys)];
   const isBlocked = database.prepare(ACTIVE_INCIDENTS).get(...keys) !== undefined;
   if (status === 'PENDING' && !isBlocked && !hasTimedOut) return pendingOn(database, key);
+  const incidents = isBlocked ? readableRows(database, 'incidents', ACTIVE_INCIDENTS, keys, access) : [];
+  const isHidden = status === 'PENDING' && isBlocked && incidents.length === 0;
   const reply = resultCounter()({
     ...outcome,
     status: status !== 'PENDING' ? status : isBlocked ? ('INCIDENT' as const) : ('TIMEOUT' as const),
     elementId: elementId || null,
-    reason: reason || null,
-    incidents: isBlocked ? readableRows(database, 'incidents', ACTIVE_INCIDENTS, keys, access) : [],
+    reason: isHidden ? HIDDEN_INCIDENT : reason || null,
+    incidents,
     variables: documentEntries(row.document as JsonDocument).map(([name, value]) => ({ name, value })),
   });
   return { kind: 'reply', reply, sourceKeys: sourceKeys.map((each) => keyTextOf(each)) };

@@ -160,6 +160,46 @@ it('masks what a reply takes from a called process', async () => {
   });
 });
 
+it('says why a reply lists no incident to a backend that may not read the called process', async () => {
+  const model = `process trip
+    start: startEvent onMessage=trip
+    call: callActivity calls=booking
+    f1: start -> call
+  process booking
+    begin: startEvent
+    book: serviceTask type="=missing"
+    t1: begin -> book`;
+  const body = upload({ 'trip.bpmn': modelToXml(model) }, 'red');
+  await fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', headers: ADMIN, body });
+  const replyTo = async (headers) =>
+    (await ask('', headers, { processDefinitionId: 'trip', name: 'trip' })).body;
+
+  expect([await replyTo(withRole('backend', 'trip')), await replyTo(ADMIN)]).toMatchObject([
+    { status: 'INCIDENT', incidents: [], reason: expect.stringContaining('that you may not read') },
+    { status: 'INCIDENT', incidents: [{ elementId: 'book' }], reason: null },
+  ]);
+});
+
+it('sends no message if no version of the process has one of the elementIds', async () => {
+  const deploy = (step: string) => {
+    const model = `process quote\n start: startEvent onMessage=quote\n ${step}: task\n f: start -> ${step}`;
+    const body = upload({ 'quote.bpmn': modelToXml(model) }, 'red');
+    return fetch(`http://${api.restAddress}/v2/deployments`, { method: 'POST', headers: ADMIN, body });
+  };
+  for (const step of ['old', 'new']) await deploy(step);
+  const askAt = (...elementIds) =>
+    ask('', ADMIN, { processDefinitionId: 'quote', name: 'quote', elementIds });
+
+  expect(await askAt('new', 'typo')).toMatchObject({
+    status: 400,
+    body: { detail: expect.stringContaining("has an element 'typo'") },
+  });
+  expect((await askAt('old', 'new')).body).toMatchObject({ status: 'ELEMENT', elementId: 'new' });
+  expect(
+    (await post('/grevy/cases/search', { processDefinitionId: 'quote' }, ADMIN)).body.items,
+  ).toHaveLength(1);
+});
+
 it('tells other callers nothing, and sends no message whose reply they could not read', async () => {
   const key = await start('b');
   const { messageKey } = (await ask('b')).body;

@@ -27,6 +27,7 @@ import type { Processing } from '../../kernel/processing.js';
 import { notFound, type Rejection } from '../../kernel/rejection.js';
 import { guarded, onProcess } from '../../permissions/guarded.js';
 import { addressOf } from '../../state/buffered-message.js';
+import { tenantScoped } from '../../state/process-definition.js';
 
 interface Delivery {
   readonly message: MessageValue;
@@ -63,6 +64,12 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
         'INVALID_STATE',
         'Expected a request for a reply from an upgraded gateway. The message was not sent.',
       );
+    const unknownId = unknownElementOf(processing, value);
+    if (unknownId !== undefined)
+      return processing.rejectAndRespond(
+        'INVALID_ARGUMENT',
+        `Expected elementIds of process '${value.replyingProcessId}', but none of its versions has an element '${unknownId}'. The message was not sent.`,
+      );
     const isQueued = value.toolName === '' && mustBeQueued(processing, message);
     if (!isQueued && !hasAwaitedReceiver(value, receivers)) {
       processing.rejectAndRespond('NOT_FOUND', noReceiverReason(processing, message, value));
@@ -82,6 +89,18 @@ export const correlateMessageWithResult = guarded<'MESSAGE_CORRELATION', Deliver
     enqueueMessage(processing, messageKey, message, receivers, limitsOfSender(processing, receivers));
   },
 });
+
+/** Any version counts, because a program serves the instances of all versions, and those may run on other partitions. */
+function unknownElementOf(
+  { state }: Processing,
+  { replyRequest, replyingProcessId, tenantId }: MessageCorrelationValue,
+): string | undefined {
+  if (replyRequest.elementIds.length === 0) return undefined;
+  const keys = state.processVersions.get(tenantScoped(tenantId, replyingProcessId))?.keys ?? [];
+  const isKnown = (id: string) =>
+    keys.findLast((key) => state.processModels.get(key).elementsById.has(id)) !== undefined;
+  return keys.length === 0 ? undefined : replyRequest.elementIds.find((id) => !isKnown(id));
+}
 
 /**
  * Returns the processes to which the sender is permitted to correlate a message. A queued message is stored with this list. Other
