@@ -164,7 +164,7 @@ test('a reload applies the rules and the token, names what needs a restart, and 
   expect(await diff({ [MASKS]: 'iban' })).toMatchObject({ exitCode: 0, stdout: 'No rule would change.\n' });
   expect(await diff({})).toMatchObject({
     exitCode: 1,
-    stdout: `${MASKS}: "iban" -> its default\n`,
+    stdout: `${MASKS}: "iban" -> its default, which may be less strict\n`,
     stderr: expect.stringContaining(`\`${MASKS}: []\``),
   });
 

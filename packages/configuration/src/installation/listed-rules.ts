@@ -2,6 +2,7 @@
 import { isTreeSetting } from '../settings/settings.js';
 import { type Objection, objectionsTo } from './guard.js';
 import { differingRules, RULE_ENTRIES, ruleEntryOf, type Rules, rulesWhere } from './rule-values.js';
+import { ruleWarningsOf } from './rule-warnings.js';
 import { describeRules, formatRule } from './ruled-configuration.js';
 import { statedRules, type Statement } from './statement.js';
 
@@ -10,8 +11,15 @@ interface Line {
   readonly value: string;
 }
 
+interface RuleChange {
+  readonly name: string;
+  readonly from: string;
+  readonly to: string;
+  readonly warning: string | undefined;
+}
+
 export interface RulesPreview {
-  readonly changes: readonly { readonly name: string; readonly from: string; readonly to: string }[];
+  readonly changes: readonly RuleChange[];
   readonly objections: readonly Objection[];
 }
 
@@ -28,11 +36,13 @@ export function listedRules(rules: Rules): ReturnType<typeof describeRules> {
 /** Returns what would happen if all brokers had this statement. Secrets within values are masked on both sides. */
 export function previewRules(running: readonly Line[], statement: Statement): RulesPreview {
   const [before, after] = [rulesOfLines(running), rulesOfLines(listedRules(statedRules(statement)))];
+  const warnings = ruleWarningsOf(before, after);
   return {
     changes: differingRules(before, after).map((name) => ({
       name,
       from: formatRule(name, before),
       to: formatRule(name, after),
+      warning: warnings.get(name),
     })),
     objections: objectionsTo(statement, before),
   };

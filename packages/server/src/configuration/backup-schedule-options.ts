@@ -1,5 +1,12 @@
 /** Reads the settings that say when backups are taken and deleted. */
-import { ConfigurationError, parseDurationMs, SETTINGS, type Configuration } from '@grevy/configuration';
+import {
+  automaticBackupsOf,
+  ConfigurationError,
+  isNoSchedule,
+  parseDurationMs,
+  SETTINGS,
+  type Configuration,
+} from '@grevy/configuration';
 import { messageOf } from '@grevy/protocol/message-of';
 import { SYSTEM_RUNTIME, systemZone } from '@grevy/runtime';
 import { nextTime, type Schedule } from '../backup/backup-schedule.js';
@@ -22,8 +29,7 @@ export function backupTiming(configuration: Configuration): BackupTiming {
   const cleanupSchedule = scheduleOf(CLEANUP_SCHEDULE, configuration.value(SETTINGS[CLEANUP_SCHEDULE]), zone);
   const windowMs = configuration.value(SETTINGS[WINDOW]);
   const includesManual = configuration.value(SETTINGS['zeebe.broker.data.backup.retention.includeManual']);
-  const isContinuous =
-    configuration.value(SETTINGS['zeebe.broker.data.backup.continuous']) ?? schedule !== undefined;
+  const { isContinuous } = automaticBackupsOf(configuration);
   const checkpointIntervalMs = configuration.value(SETTINGS['zeebe.broker.data.backup.checkpointInterval']);
   return {
     ...(schedule && { schedule }),
@@ -35,7 +41,7 @@ export function backupTiming(configuration: Configuration): BackupTiming {
 
 function scheduleOf(path: string, given: string, zone: string): Schedule | undefined {
   const text = given.trim();
-  if (text === '' || text.toLowerCase() === 'none') return undefined;
+  if (isNoSchedule(text)) return undefined;
   try {
     if (/^@|\s\S+\s/.test(text)) {
       const schedule = { cron: text, zone };

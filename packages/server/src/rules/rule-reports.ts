@@ -5,8 +5,8 @@ import {
   formatRule,
   objectionsTo,
   type Rules,
+  ruleWarningsOf,
   statedRules,
-  weakenedRules,
 } from '@grevy/configuration';
 import type { Logger } from '@grevy/gateway';
 import type { Runtime } from '@grevy/protocol';
@@ -125,10 +125,10 @@ export class RuleReports {
   }
 
   #logChanges(before: Rules, rules: Rules): void {
-    const weakened = new Set(weakenedRules(before, rules));
+    const warnings = ruleWarningsOf(before, rules);
     for (const name of differingRules(before, rules)) {
       const change = `The rule ${name} has changed from ${formatRule(name, before)} to ${formatRule(name, rules)}`;
-      if (weakened.has(name)) this.logger.warn({}, `${change}, which may be less strict.`);
+      if (warnings.has(name)) this.logger.warn({}, `${change}, which ${warnings.get(name)}.`);
       else this.logger.info({}, `${change}.`);
     }
   }

@@ -507,12 +507,31 @@ test('a preview has the changes and the objections, and nothing for the running 
   expect(preview(file)).toEqual({ changes: [], objections: [] });
   expect(preview({ ...SECRET, [RETENTION]: '7d' })).toEqual({
     changes: [
-      { name: MASKS, from: '"iban, pin"', to: 'its default' },
+      { name: MASKS, from: '"iban, pin"', to: 'its default', warning: 'may be less strict' },
       { name: 'grevy.jobs.policies', from: '"0.jobType=pay, 0.paused=true"', to: 'its default' },
-      { name: RETENTION, from: 'its default', to: '"7d"' },
+      { name: RETENTION, from: 'its default', to: '"7d"', warning: 'may be less strict' },
     ],
     objections: [{ name: MASKS, advice: expect.stringContaining(`${MASKS}: []`) }],
   });
+});
+
+const CONTINUOUS = 'zeebe.broker.data.backup.continuous';
+
+test.each([
+  [{}, 'ends all automatic backups'],
+  [{ [SCHEDULE]: 'None' }, 'ends all automatic backups'],
+  [{ [CONTINUOUS]: true }, 'ends the scheduled backups'],
+  [{ [SCHEDULE]: 'PT6H', [CONTINUOUS]: false }, 'ends the continuous backups'],
+  [{ [SCHEDULE]: 'PT1H' }, ''],
+])('a preview of %j in place of a backup schedule warns: "%s"', (settings, expected) => {
+  const installation = new Installation(1);
+  const store = {
+    'zeebe.broker.data.backup.store': 'FILESYSTEM',
+    'zeebe.broker.data.backup.filesystem.basePath': 'backups',
+  };
+  const statement = statementOf(installation.load({ ...store, ...settings }).stating);
+  const { changes } = previewRules([{ path: SCHEDULE, value: 'PT6H' }], statement);
+  expect(changes.flatMap(({ warning }) => warning ?? []).join()).toBe(expected);
 });
 
 describe('the time zone', () => {

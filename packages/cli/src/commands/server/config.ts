@@ -57,7 +57,10 @@ async function showChanges(options: ConfigOptions): Promise<void> {
   const statement = statementOf(loadSettings(options).stating);
   const preview = previewRules(await runningRules(options), statement);
   const { changes, objections } = preview;
-  const lines = changes.map(({ name, from, to }) => `${name}: ${from} -> ${to}`);
+  const lines = changes.map(
+    ({ name, from, to, warning }) =>
+      `${name}: ${from} -> ${to}${warning === undefined ? '' : `, which ${warning}`}`,
+  );
   print(
     options.json === true
       ? JSON.stringify(preview, undefined, 2)
