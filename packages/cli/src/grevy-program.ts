@@ -9,7 +9,7 @@ import { ExitCode, reportOf, UsageFailure } from './terminal/failure.js';
 import { FlagFailure, FlagValues } from './terminal/flag-options.js';
 import { GrevyCommand } from './terminal/flag-spelling.js';
 import { GREVY_CLIENT, gatewayOptions, type GatewayOptions } from './terminal/gateway-options.js';
-import { addGatewayFlags, addServerFlags } from './terminal/help-layout.js';
+import { addServerFlags } from './terminal/help-layout.js';
 import { addHelp } from './help/format-help.js';
 import { lazyAction } from './terminal/lazy-action.js';
 import { printFailure, type OutputOptions } from './terminal/output.js';
@@ -31,7 +31,6 @@ import { addIdentityCommands } from './identity/identity-commands.js';
 import { addImportCommands } from './import/import-commands.js';
 import { buildVersion, GREVY_VERSION } from './version.js';
 import { GROUPED_COMMANDS } from './zbctl/commands.js';
-import { createWorker } from './zbctl/create-worker.js';
 import { mountCommand } from './zbctl/mount-command.js';
 import { setVariables } from './zbctl/set-variables.js';
 import { suggestionsFor } from './zbctl/suggestions.js';
@@ -85,8 +84,7 @@ function addOtherCommands(program: Command): void {
   for (const definition of GROUPED_COMMANDS) {
     const command = mountCommand(program, definition, GREVY_CLIENT);
     if (definition === setVariables) extendZbctlCommand(command);
-    if (definition === createWorker || definition === setVariables) addServerFlags(command);
-    else addGatewayFlags(command);
+    addServerFlags(command);
   }
   for (const command of program.commands) if (!own.has(command)) refuseUnknown(command);
   addCompletionCommand(program);
@@ -343,7 +341,7 @@ function addGatewayCommands(program: Command): void {
       const command = await import('./commands/instances/business-id.js');
       await command.assignBusinessId(key, id, gatewayOf(self), options);
     });
-  addGatewayFlags(businessId);
+  addServerFlags(businessId);
   for (const command of [status, deploy, create, cancel]) {
     addServerFlags(command);
     // `create` and `create instance` both have a flag `--version`, so options after the subcommand must belong to the subcommand.

@@ -35,6 +35,12 @@ it('begins the help of every command with one or two examples, and has one line 
   expect(parse(['retry', '1']).helpInformation()).toMatch(/\nConnection: --address and --rest-address.*\n$/);
 });
 
+it('gives --rest-address to every command that takes --address, so that a script can always pass both', () => {
+  const takes = (command, flag: string) => command.options.some(({ long }) => long === flag);
+  const lacking = commands.filter((each) => takes(each, '--address') && !takes(each, '--rest-address'));
+  expect(lacking.map(nameOf)).toEqual([]);
+});
+
 it('has examples that their commands accept', { tags: 'long' }, () => {
   for (const command of commands.filter((each) => nameOf(each) in EXAMPLES)) {
     for (const example of examplesOf(command)) {

@@ -78,19 +78,14 @@ it.each(['R-1042', '881042', 'Ann Lee'])(
   },
 );
 
-it.each([
-  ['incidents'],
-  ['jobs'],
-  ['instance'],
-  ['wait'],
-  ['timers'],
-  ['move', 'a', 'b'],
-  ['prioritize', '--to', '5'],
-])('%s fails for a word or a key that names nothing', async (verb, ...others) => {
-  expect(await grevy(verb, 'R-0', ...others)).toMatchObject(failure("'R-0' is neither a key nor"));
-  for (const number of ['990099', '2251799899999999'])
-    expect(await grevy(verb, number, ...others)).toMatchObject({ exitCode: 1 });
-});
+it.each([['incidents'], ['instance'], ['wait'], ['timers'], ['move', 'a', 'b'], ['prioritize', '--to', '5']])(
+  '%s fails for a word or a key that names nothing',
+  async (verb, ...others) => {
+    expect(await grevy(verb, 'R-0', ...others)).toMatchObject(failure("'R-0' is neither a key nor"));
+    for (const number of ['990099', '2251799899999999'])
+      expect(await grevy(verb, number, ...others)).toMatchObject({ exitCode: 1 });
+  },
+);
 
 it('a command for one instance rejects a word that names several, and a list has one kind', async () => {
   for (const _ of [1, 2]) await start('work', { customer: 'C-7' });
@@ -137,6 +132,11 @@ it('a process or a job type with nothing to change is no error', async () => {
   expect(await grevy('cancel', 'shipping', '--yes')).toMatchObject({ exitCode: 0 });
   expect(await grevy('retry', 'ship*', '--yes')).toMatchObject({ exitCode: 0 });
   expect(await grevy('cancel', 'process:unknown', '--yes')).toMatchObject({ exitCode: 0 });
+  expect(await grevy('jobs', 'never-created')).toMatchObject({
+    exitCode: 0,
+    stderr: expect.stringContaining('No jobs.'),
+  });
+  expect(await grevy('jobs', '2251799899999999')).toMatchObject({ exitCode: 1 });
   expect(await grevy('retry-now', 'work')).toMatchObject({ exitCode: 0 });
   expect(await grevy('retry-now', 'wrok')).toMatchObject(failure("'wrok' is neither"));
 });

@@ -22,6 +22,7 @@ import { shellWord } from '@grevy/api/shell-word';
 import { DEFAULT_LISTED_ROWS } from '../limits.js';
 import { type RestClient, undefinedIfRejected } from '../rest/rest-client.js';
 import { CommandFailure } from '../terminal/failure.js';
+import { formatLines } from '../terminal/format-text.js';
 import { isShortNumber } from '../terminal/key-argument.js';
 import { noteProcessSpelling } from './process-hint.js';
 
@@ -30,32 +31,38 @@ const INSTANCES = '/process-instances';
 /**
  * Returns the words with the prefix that each bare word stands for, such as `process:` or `find:`.
  * @param terms the search terms of the command. Among those for jobs, a word may also be the type of a job.
+ * @param unknownAs the search term for a word that names nothing, if that is no error
  * @throws SearchError, or CommandFailure if a bare word names nothing
  */
-export function withPrefixes(words: readonly string[], terms: Terms, rest: RestClient): Promise<string[]> {
+export function withPrefixes(
+  words: readonly string[],
+  terms: Terms,
+  rest: RestClient,
+  unknownAs?: string,
+): Promise<string[]> {
   return Array.fromAsync(words, async (word) => {
     const typed = termsOf(word, { ...terms, ofWord: FIND });
     const isBare = ({ name, value }: Term) => name === FIND && !word.includes(`${FIND}:${value}`);
     if (!typed.some(isBare)) return word;
     const texts = await Array.fromAsync(typed, async (term) =>
       isBare(term)
-        ? lineOf([{ name: await prefixOf(term.value, terms, rest), value: term.value }])
+        ? lineOf([{ name: await prefixOf(term.value, terms, rest, unknownAs), value: term.value }])
         : (term.comparison ?? lineOf([term])),
     );
     return texts.join(' ');
   });
 }
 
-async function prefixOf(list: string, terms: Terms, rest: RestClient): Promise<string> {
+async function prefixOf(list: string, terms: Terms, rest: RestClient, unknownAs?: string): Promise<string> {
   const values = /^"[^"]*"$/.test(list) ? [list] : valuesOf(list);
   const quotedKey = values.map((value) => value.replace(/^\W+|\W+$/g, '')).find(looksLikeKey);
   if (quotedKey !== undefined)
     throw new CommandFailure(`Write keys without quotes or brackets, as in ${quotedKey}.`);
   const prefixes = new Set<string>();
   for (const value of values) {
-    const prefix = await subjectOf(value, terms, rest);
-    if (prefix === undefined) throw await namesNothing(value, terms, rest);
-    prefixes.add(prefix);
+    prefixes.add(
+      (await subjectOf(value, terms, rest)) ?? (await prefixOfUnknown(value, terms, rest, unknownAs)),
+    );
   }
   const [prefix = FIND, other] = prefixes;
   if (other === undefined) return prefix;
@@ -76,12 +83,23 @@ async function subjectOf(value: string, terms: Terms, rest: RestClient): Promise
   return (await finds(INSTANCES, FIND)) ? FIND : undefined;
 }
 
-async function namesNothing(value: string, terms: Terms, rest: RestClient): Promise<CommandFailure> {
+async function prefixOfUnknown(
+  value: string,
+  terms: Terms,
+  rest: RestClient,
+  unknownAs?: string,
+): Promise<string> {
   await noteProcessSpelling(rest, {}, [value]);
-  const kinds = `${terms === JOB_TERMS ? 'a job type, ' : ''}a process, a business ID, a tag or a value`;
-  return new CommandFailure(
-    `'${value}' is neither a key nor ${kinds} that you may see.\n` +
-      `To search for it anyway, write ${shellWord(lineOf([{ name: terms.ofWord, value }]))}`,
+  const isForJobs = terms === JOB_TERMS;
+  const finding = `'${value}' is neither a key nor ${isForJobs ? 'a job type, ' : ''}a process, a business ID, a tag or a value that you may see.`;
+  if (unknownAs !== undefined) {
+    process.stderr.write(`${formatLines(finding)}\n`);
+    return unknownAs;
+  }
+  const written = (name: string) => shellWord(lineOf([{ name, value }]));
+  throw new CommandFailure(
+    `${finding}\nTo search for it anyway, write ${written(FIND)} for a business ID, a tag or a value, ` +
+      `${isForJobs ? `${written('type')} for a job type, ` : ''}or ${written('process')} for a process.`,
   );
 }
 

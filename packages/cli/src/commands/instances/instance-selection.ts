@@ -9,6 +9,7 @@ import {
   FIND,
   INCIDENT_TERMS,
   INSTANCE_TERMS,
+  JOB_TERMS,
   keysOf,
   lineOf,
   selectionOf,
@@ -66,7 +67,9 @@ export async function selectWithinInstances(
     named: { ...terms.named, [FIND]: ofInstances, [BARE_KEY]: ofInstances },
     ofNumber: BARE_KEY,
   };
-  const prefixed = await withPrefixes(words, terms, rest);
+  // A job type is unknown until its first job, and again once the history of its jobs has expired.
+  const unknownAs = terms === JOB_TERMS && change === undefined ? 'type' : undefined;
+  const prefixed = await withPrefixes(words, terms, rest, unknownAs);
   const typed = prefixed.flatMap((word) => termsOf(word, withBareTerms));
   const values = typed.filter(({ name }) => name === FIND).map((term) => lineOf([term]));
   const keys = typed
