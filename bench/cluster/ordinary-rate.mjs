@@ -67,7 +67,11 @@ async function compare(products) {
   try {
     for (const [name, product] of products) {
       const server = await product.start(3);
-      const ports = { restPort: server.restPort, grpcPort: server.grpcPort, Client: await product.client?.() };
+      const ports = {
+        restPort: server.restPort,
+        grpcPort: server.grpcPort,
+        Client: await product.client?.(),
+      };
       clusters.push({ name, server, load: new Load(ports, TRANSPORT, 'ten-tasks', TEN_TASKS) });
     }
     await Promise.all(

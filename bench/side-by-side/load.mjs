@@ -39,12 +39,13 @@ export class Load {
       // A cluster that has just started may still move its leaders, and a deployment can be repeated safely.
       const mayRetry = (error) => isNotServing(error) || error.code === 'ABORTED';
       await this.#call(() => this.api.deploy(this.model.resources), mayRetry);
-      for (const type of this.model.jobTypes ?? [JOB_TYPE]) this.api.work(
- type,
-        (job) => this.#handle(job).catch(this.#fail),
-        this.#fail,
-        (poll) => this.#call(poll),
-      );
+      for (const type of this.model.jobTypes ?? [JOB_TYPE])
+        this.api.work(
+          type,
+          (job) => this.#handle(job).catch(this.#fail),
+          this.#fail,
+          (poll) => this.#call(poll),
+        );
       await this.#instance();
     });
   }

@@ -135,7 +135,12 @@ function nanoBpm() {
       const ports = await Promise.all(Array.from({ length: size }, freePort));
       const server = new RunningServer({ restPort: ports[0] });
       const urls = ports.map((port) => `http://127.0.0.1:${port}`);
-      const cluster = { NANOBPMN_NODES: urls.join(), NANOBPMN_PARTITIONS: size, NANOBPMN_RF: size, NANOBPMN_RAFT: 1 };
+      const cluster = {
+        NANOBPMN_NODES: urls.join(),
+        NANOBPMN_PARTITIONS: size,
+        NANOBPMN_RF: size,
+        NANOBPMN_RAFT: 1,
+      };
       for (const [nodeId, port] of ports.entries()) {
         server.run(join(folder, NANO_BPM_PROGRAM), [], {
           PORT: port,
@@ -144,7 +149,11 @@ function nanoBpm() {
           ...(size > 1 && { ...cluster, NANOBPMN_NODE_ID: nodeId }),
         });
       }
-      const responds = (url) => fetch(`${url}/v2/topology`).then(({ ok }) => ok, () => false);
+      const responds = (url) =>
+        fetch(`${url}/v2/topology`).then(
+          ({ ok }) => ok,
+          () => false,
+        );
       if (size > 1) for (const url of urls) await server.startedWhen(() => responds(url), 500);
       return server;
     },

@@ -629,3 +629,15 @@ export const MAX_PROXY_LINE_BYTES = 107;
 
 /** How long a new connection of a trusted proxy may take for its header of the PROXY protocol. */
 export const PROXY_HEADER_TIMEOUT_MS = 5_000;
+
+/**
+ * Starts go to one partition for up to `maxMs` at a time, once `steadyTurns` turns in a row have had starts. That ends above
+ * `maxPerSecond`, when a start takes longer than `slowStartMs`, and when a turn has `burstFactor` times the starts of an earlier one.
+ */
+export const START_TURNS = {
+  maxMs: 5_000,
+  steadyTurns: 3,
+  maxPerSecond: 50,
+  slowStartMs: 250,
+  burstFactor: 2,
+} as const;

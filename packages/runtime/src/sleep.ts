@@ -1,7 +1,11 @@
 /** A pause that ends early when it is aborted. */
 import type { Runtime } from '@grevy/protocol';
 
-export function sleep(runtime: Pick<Runtime, 'after'>, delayMs: number, stopped?: AbortSignal): Promise<void> {
+export function sleep(
+  runtime: Pick<Runtime, 'after'>,
+  delayMs: number,
+  stopped?: AbortSignal,
+): Promise<void> {
   if (stopped?.aborted === true) return Promise.resolve();
   return new Promise((resolve) => {
     const end = () => {

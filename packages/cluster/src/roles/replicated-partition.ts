@@ -20,7 +20,13 @@ import {
 } from '@grevy/log';
 import { invariant, InvariantError, type Runtime } from '@grevy/protocol';
 import { sleep } from '@grevy/runtime';
-import { HEARTBEAT_MS, LEAD_TIMEOUT_MS, MAX_UNFETCHED_RECORDS, STREAM_CLAIM_PERIOD_MS, UNAVAILABLE_PAUSE_MS } from '../limits.js';
+import {
+  HEARTBEAT_MS,
+  LEAD_TIMEOUT_MS,
+  MAX_UNFETCHED_RECORDS,
+  STREAM_CLAIM_PERIOD_MS,
+  UNAVAILABLE_PAUSE_MS,
+} from '../limits.js';
 import { AutoRebalance } from './auto-rebalance.js';
 import { FetchSchedule } from './fetch-schedule.js';
 import { FollowerLag } from './follower-lag.js';

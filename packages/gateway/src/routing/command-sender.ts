@@ -35,6 +35,7 @@ import type { Tenants } from '../tenants.js';
 import { type Partitions, type RoutingTable, eligiblePartitionsFrom, mayExist } from './partitions.js';
 import { FIRST_PARTITION, RoundRobin } from './round-robin.js';
 import type { RefusedCommand } from './backpressure-queue.js';
+import { StartTurns } from './start-turns.js';
 import { ANY_PARTITION, type Flow, WaitingCommands } from './waiting-commands.js';
 
 /** A command without its target partition. */
@@ -70,7 +71,7 @@ type CreationTarget = Pick<
 
 export class CommandSender {
   readonly #decisionsAndSignals = new RoundRobin();
-  readonly #creations = new RoundRobin();
+  readonly #creations: StartTurns;
   readonly #waiting: WaitingCommands;
 
   constructor(
@@ -81,6 +82,7 @@ export class CommandSender {
     private readonly runtime: Runtime,
     private readonly observer?: GatewayObserver,
   ) {
+    this.#creations = new StartTurns(runtime);
     this.#waiting = new WaitingCommands(bus, requestTimeoutMs, runtime);
   }
 
@@ -240,6 +242,7 @@ export class CommandSender {
       for (const partitionId of candidates) {
         let outcome = await this.#attempt(partitionId, command, caller, timeoutMs);
         this.#ended(partitionId, command, outcome, caller);
+        if (answer === 'PROCESS_INSTANCE_CREATION') this.#creations.took(this.runtime.monotonicMs() - sentMs);
         if (owner !== undefined) {
           outcome = await this.#retryUntilDistributed(owner, outcome, command, caller, timeoutMs);
         } else if (mayNotKnowYet(outcome, partitionId) && table.hasLeader(FIRST_PARTITION)) {

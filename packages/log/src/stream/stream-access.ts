@@ -185,7 +185,8 @@ export class StreamAccess {
       const ofLeader =
         entries.length === 0 ? await this.stream.firstEntry(from).catch(() => null) : undefined;
       if (entries.length === 0 && ofLeader) return { entries: [ofLeader], isAtEnd: false };
-      if (entries.length === 0) return { entries: [], isAtEnd: ofLeader === undefined || hasResponded === true };
+      if (entries.length === 0)
+        return { entries: [], isAtEnd: ofLeader === undefined || hasResponded === true };
     }
     const isWhole = await reading;
     const [first] = entries;

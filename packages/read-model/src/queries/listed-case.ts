@@ -36,9 +36,9 @@ export function listedCase(
       ? database.prepare<{ id: string | null }>(END_EVENT).get(keyOf(processInstanceKey))
       : undefined;
   const names = fetchVariables === undefined ? null : JSON.stringify(fetchVariables);
-  const variables: { name: string; value: string }[] = [];
-  // Each value is counted before the next is read, so that a result that is too large fails early.
-  const rows = database.prepare<{ name: string; value: string }>(OWN_VARIABLES);
-  for (const { name, value } of rows.iterate(keyOf(processInstanceKey), names)) variables.push(count({ name, value }));
+  const variables = database
+    .prepare<{ name: string; value: string }>(OWN_VARIABLES)
+    .all(keyOf(processInstanceKey), names)
+    .map(({ name, value }) => count({ name, value }));
   return { found: { instance, endEventId: endEvent?.id ?? null }, variables: allVariablesIn(variables) };
 }

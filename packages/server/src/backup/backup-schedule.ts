@@ -46,7 +46,12 @@ export function dueTime(schedule: Schedule, backups: readonly StoredBackup[], si
  * Returns when a failed backup is retried. The backoff doubles with each consecutive failure, but never passes the next scheduled
  * time.
  */
-export function retryTime(schedule: Schedule, lastFailureMs: number, failures: number, firstPauseMs = BACKUP_RETRY_MS): number {
+export function retryTime(
+  schedule: Schedule,
+  lastFailureMs: number,
+  failures: number,
+  firstPauseMs = BACKUP_RETRY_MS,
+): number {
   const pauseMs = backoffMs(failures - 1, firstPauseMs, MAX_BACKUP_RETRY_MS);
   return Math.min(lastFailureMs + pauseMs, nextTime(schedule, lastFailureMs));
 }

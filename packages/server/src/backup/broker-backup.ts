@@ -261,7 +261,9 @@ export class BrokerBackup {
     const control = { isCancelled: () => this.#isCancelled, progressed: () => this.#storeProgress() };
     for (const part of this.#parts) {
       try {
-        await this.#tracked(part, async () => this.#note(part, await new PartitionUpload(part, this.options, control).run()));
+        await this.#tracked(part, async () =>
+          this.#note(part, await new PartitionUpload(part, this.options, control).run()),
+        );
       } catch (error) {
         const { partitionId } = part.partition;
         this.options.logger.error(

@@ -7,13 +7,7 @@ import {
 } from '../../limits.js';
 import { noteReadRows } from '../long-search.js';
 import type { Database } from '../sqlite.js';
-import {
-  END_OF_VALUE,
-  firstLineFrom,
-  LINE_BREAK,
-  parseEntry,
-  type ValueRange,
-} from './page-entries.js';
+import { END_OF_VALUE, firstLineFrom, LINE_BREAK, parseEntry, type ValueRange } from './page-entries.js';
 
 export interface EntrySelection {
   readonly ranges: readonly ValueRange[];
@@ -81,7 +75,8 @@ function finderOf(substrings: readonly string[]): (lines: string) => readonly st
       end = lines.indexOf(LINE_BREAK, start);
       if (end < 0) end = lines.length;
       const isLong =
-        end - start > INDEXED_VALUE_LENGTH && lines.lastIndexOf(END_OF_VALUE, end) - start >= INDEXED_VALUE_LENGTH;
+        end - start > INDEXED_VALUE_LENGTH &&
+        lines.lastIndexOf(END_OF_VALUE, end) - start >= INDEXED_VALUE_LENGTH;
       if (isLong || match < end) found.push(lines.slice(start, end));
       if (match <= end) match = nextMatch(lines, end + 1);
     }
