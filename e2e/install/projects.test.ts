@@ -46,7 +46,7 @@ it('grevy init writes a project that passes its tests and runs', { timeout: 900_
   await rm(join(writer.directory, 'node_modules'), { recursive: true });
   const project = applicationIn(join(writer.directory, 'my shop'));
   expect(await dependenciesOf(project)).toEqual({
-    grevy: 'file:vendor/grevy-2.1.0.tgz',
+    grevy: 'file:vendor/grevy-2.2.0.tgz',
     tsx: expect.any(String),
   });
   await project.install();
@@ -80,7 +80,7 @@ it(
 
     // Then the steps of its workflow pass, and so does the build in its Dockerfile
     expect(await dependenciesOf(clone)).toEqual({
-      grevy: 'file:vendor/grevy-2.1.0.tgz',
+      grevy: 'file:vendor/grevy-2.2.0.tgz',
       tsx: expect.any(String),
     });
     const read = (file: string) => readFile(join(clone.directory, file), 'utf8');

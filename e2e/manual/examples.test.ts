@@ -30,7 +30,7 @@ const TIMEOUT_MS = 600_000;
 const QUERY = /grevy (status|instances?|incidents|timers)\b|^tail |\/records /;
 const NEEDS_SERVER = /new GrevyClient\((?!\{ transport)|grevy (user|deploy|job-policy|instances|erase)|curl /;
 
-const PROJECT = JSON.stringify({ private: true, type: 'module', dependencies: { grevy: '2.1.0' } });
+const PROJECT = JSON.stringify({ private: true, type: 'module', dependencies: { grevy: '2.2.0' } });
 const TSCONFIG = JSON.stringify({
   compilerOptions: { strict: true, module: 'nodenext', target: 'es2022', lib: ['esnext'], types: ['node'] },
   include: ['*/*.ts'],

@@ -5,7 +5,7 @@ import { GREVY_VERSION } from '@grevy/protocol/grevy-version';
 export { GREVY_VERSION };
 
 /**
- * Returns the version with the commit as SemVer build metadata, such as `2.1.0+316c0804`. The build writes it into a file beside
+ * Returns the version with the commit as SemVer build metadata, such as `2.2.0+316c0804`. The build writes it into a file beside
  * the bundle. Without that file, it returns the plain version.
  */
 export function buildVersion(): string {

@@ -174,7 +174,7 @@ export interface ClientSettings {
   readonly runtime: Runtime;
 }
 
-export const CLIENT_VERSION = '2.1.0';
+export const CLIENT_VERSION = '2.2.0';
 const CLOUD_DOMAIN = 'zeebe.camunda.io';
 const DEFAULT_CLOUD_REGION = 'bru-2';
 export const DEFAULT_AUTHORIZATION_URL = 'https://login.cloud.camunda.io/oauth/token/';

@@ -1,6 +1,6 @@
 /** The release of Grevy. The versions in a topology are Camunda's, because clients choose their features by them. */
 
-export const GREVY_VERSION = '2.1.0';
+export const GREVY_VERSION = '2.2.0';
 
 /** The gRPC trailer in which the response to `Topology` names the gateway's release. */
 export const GREVY_VERSION_TRAILER = 'grevy-version';
