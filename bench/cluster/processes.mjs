@@ -6,6 +6,11 @@ import { connect } from '@nats-io/transport-node';
 import { freePort } from '../harness/free-port.mjs';
 import { runGrevy, startServer } from '../harness/server.mjs';
 import { temporaryDirectory } from '../harness/temporary-directory.mjs';
+import { buildReleased } from '../side-by-side/released.mjs';
+
+/** PRODUCT names a released commit that runs instead of this version. */
+const { PRODUCT } = process.env;
+const main = PRODUCT === undefined ? undefined : join(buildReleased(PRODUCT), 'packages/grevy/dist/main.js');
 
 export class BenchCluster {
   brokers = [];
@@ -39,12 +44,12 @@ export class BenchCluster {
   /** A broker that is to be added needs a `port`. */
   async startBroker(nodeId, port) {
     const args = ['start', '--data', this.dataOf(nodeId), ...this.args];
-    this.brokers[nodeId] = await startServer({ args, env: this.#environmentOf(nodeId, port) });
+    this.brokers[nodeId] = await startServer({ args, main, env: this.#environmentOf(nodeId, port) });
   }
 
   /** Runs a command with the settings and the data of a broker. */
   run(nodeId, args) {
-    return runGrevy([...args, '--data', this.dataOf(nodeId)], this.#environmentOf(nodeId));
+    return runGrevy([...args, '--data', this.dataOf(nodeId)], this.#environmentOf(nodeId), main);
   }
 
   #environmentOf(nodeId, port = this.ports[nodeId]) {
@@ -64,6 +69,7 @@ export class BenchCluster {
   async startGateway() {
     const gateway = await startServer({
       args: ['gateway', '--contact-points', this.#contactPoints],
+      main,
       env: { ...this.#shared, ZEEBE_GATEWAY_CLUSTER_PORT: await freePort() },
     });
     this.gateways.push(gateway);

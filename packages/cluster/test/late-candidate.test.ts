@@ -4,7 +4,7 @@ import { VirtualRuntime } from '@grevy/runtime';
 import { once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
-import { NO_LEADER_MS } from '../src/limits.js';
+import { FETCH_TIMEOUT_MS, NO_LEADER_MS } from '../src/limits.js';
 import { ReplicatedPartition } from '../src/roles/replicated-partition.js';
 
 const subscribe = () => () => undefined;
@@ -39,8 +39,12 @@ test('a follower whose last read brings the initial entry of a new leader does n
 
   runtime.advance(NO_LEADER_MS);
   await nextTurn();
+  runtime.advance(FETCH_TIMEOUT_MS);
+  await nextTurn();
 
   expect(partition.epoch).toBe(1);
   expect(log.lead).not.toHaveBeenCalled();
-  await partition.close();
+  const closing = partition.close();
+  runtime.advance(FETCH_TIMEOUT_MS);
+  await closing;
 });

@@ -1,4 +1,5 @@
 // One replica among scripted others: when it leads, when it gives way, and what its heartbeats say (ADR 35).
+import { once } from 'node:events';
 import { setImmediate as afterPromises } from 'node:timers/promises';
 import { LogError } from '@grevy/log';
 import { InvariantError } from '@grevy/protocol';
@@ -12,7 +13,11 @@ import { replace } from './replace.js';
 
 const RESIGNED = { role: 'resigned' };
 const GIVES_WAY = ['step down', 'resigned', 'close leader', 'follower'];
-const batch = (entry: number, epoch = 1, leader?: object) => ({ cursor: { entry, epoch }, epoch, leader });
+const batch = (entry: number, epoch = 1, leader?: object) => ({
+  cursor: { entry, epoch, position: 0 },
+  epoch,
+  leader,
+});
 
 /** The replica of broker 1, which is second in line. Its checkpoint is at entry 5 of epoch 1. Nothing here does I/O. */
 class Replica {
@@ -83,9 +88,15 @@ class Replica {
     this.runtime.after(500, () => this.keepHearing(...heartbeat));
   }
 
-  append(...batches) {
+  /** Adds batches to the log, which the replica gets with its next fetch. */
+  store(...batches) {
     this.#unread.push(...batches);
-    this.wake();
+  }
+
+  /** Adds batches to the log just before a fetch. */
+  append(...batches) {
+    this.store(...batches);
+    void this.partition.catchUp();
   }
 
   setIneligible(isIneligible = true) {
@@ -115,23 +126,22 @@ class Replica {
   }
 
   async *#follow(_cursor, signal, { pause }) {
-    signal.addEventListener('abort', () => this.wake());
+    const aborted = once(signal, 'abort');
     while (!signal.aborted) {
       const next = this.#unread.shift();
       if (next instanceof Error) throw next;
-      if (next === undefined) await new Promise((resolve) => (this.wake = resolve));
+      if (next === undefined) await Promise.race([pause(true), aborted]);
       else yield next;
-      if (next !== undefined && this.#unread.length === 0 && !signal.aborted) await pause();
     }
   }
 
-  async #lead({ entry, epoch }, _leader, _timeoutMs, transfer) {
+  async #lead({ entry, epoch, position }, _leader, _timeoutMs, transfer) {
     this.attemptsMs.push(this.runtime.now());
     Object.assign(this, { transfer, writer: { epoch: epoch + 1 } });
     return {
       kind: 'leading',
       writer: this.writer,
-      at: { entry: entry + 1 },
+      at: { entry: entry + 1, position },
       ...(await this.results.shift()),
     };
   }
@@ -242,8 +252,10 @@ describe('a follower', () => {
   });
 
   it.each([
-    ['a heartbeat', 99, [], (own) => own.hear(0, LEADER)],
-    ['nothing', 100, ['apply 7'], () => {}],
+    ['a heartbeat', 999, [], (own) => own.hear(0, { ...LEADER, entry: 7, position: 1_999 })],
+    ['a heartbeat without new entries', 2000, [], (own) => own.hear(0, { ...LEADER, entry: 6 })],
+    ['nothing', 1000, ['apply 7'], () => {}],
+    ['a long backlog', 0, ['apply 7'], (own) => own.hear(0, { ...LEADER, entry: 7, position: 2_000 })],
     ['a new epoch', 0, ['apply 7'], (own) => own.hear(2, { epoch: 2 })],
     [
       'a query',
@@ -252,11 +264,11 @@ describe('a follower', () => {
       (own) => own.partition.catchUp().then(() => own.events.push('respond')),
     ],
     ['a failover', 0, ['apply 7', 'leader'], (own) => own.hear(0, RESIGNED)],
-  ])('that pauses its replay reacts to %s within %i ms with %j', async (_, ms, events, happen) => {
+  ])('that waits for its next fetch reacts to %s within %i ms with %j', async (_, ms, events, happen) => {
     const own = await follower();
     own.append(batch(6, 1, heartbeatOf(0)));
     await own.pass();
-    own.append(batch(7));
+    own.store(batch(7));
     happen(own);
     expect(await own.pass(ms)).toEqual(events);
   });
@@ -273,7 +285,7 @@ describe('a follower', () => {
     expect(own.heartbeat).toStrictEqual({ ...FOLLOWER, entry: 6 });
     own.append(new LogError('TRIMMED', 'compacted'));
     expect([await own.pass(), own.heartbeat.isCaughtUp]).toEqual([['abandon', 'load'], false]);
-    own.append(batch(6));
+    own.store(batch(6));
     expect(await own.close()).toEqual(['apply 6', 'close follower', 'closed']);
   });
 

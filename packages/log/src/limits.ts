@@ -28,8 +28,12 @@ export const MAX_READ_BYTES = 1024 * 1024;
 /** The maximum number of entries in one read of a replicated log. Most reads reach the limit in bytes first. */
 export const MAX_READ_ENTRIES = 256;
 
-/** A follower sends its fetch again after this time without a response. */
+/**
+ * A follower sends its fetch again after `REPEATED_FETCH_MS` without a response, and then also asks the stream's leader. If only
+ * that responds, it reads as in a failover for `SILENT_REPLICA_MS`.
+ */
 export const REPEATED_FETCH_MS = 200;
+export const SILENT_REPLICA_MS = 2_000;
 
 /** Bytes of one read while a position is searched in a replicated log. */
 export const SEARCH_READ_BYTES = 64 * 1024;

@@ -106,6 +106,7 @@ test('a fetch that has reached a lost machine is sent again before it times out'
   await leader.run(leader.writer.append(record(1, 7)));
 
   leader.stream.faults = { ...leader.stream.faults, lostReads: 1 };
+  leader.stream.elect(60_000);
   await fetch(REPEATED_FETCH_MS / 2);
   leader.stream.faults = { ...leader.stream.faults, lostReads: 0 };
   await leader.run(undefined, REPEATED_FETCH_MS);
@@ -113,11 +114,23 @@ test('a fetch that has reached a lost machine is sent again before it times out'
   expect([replayed, pauses]).toEqual([[7], [true]]);
 });
 
-test('a fetch to which no replica responds does not count as the end of the log', async () => {
+test("a fetch to which no replica responds gets all entries from the stream's leader", async () => {
+  const leader = await readingLeader();
+  const { replayed, pauses, fetch } = await following(leader);
+  for (const number of [1, 2, 3]) await leader.run(leader.writer.append(record(number, number)));
+
+  leader.stream.faults = { ...leader.stream.faults, lostReads: 1 };
+  await fetch(2 * REPEATED_FETCH_MS);
+
+  expect([replayed, pauses]).toEqual([[1, 2, 3], [true]]);
+});
+
+test('a fetch to which nobody responds does not count as the end of the log', async () => {
   const leader = await readingLeader();
   const { pauses, fetch } = await following(leader);
 
   leader.stream.faults = { ...leader.stream.faults, lostReads: 1 };
+  leader.stream.elect(60_000);
   await fetch(1_500);
 
   expect(pauses).toEqual([false]);

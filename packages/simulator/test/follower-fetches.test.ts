@@ -111,6 +111,7 @@ test('the history of a queried follower gets all acknowledged records', async ()
 test('a follower that cannot fetch what its leader has reported serves no query', async () => {
   const { stream, pass, query } = await brokersAfterCommits();
   stream.faults = { ...stream.faults, lostReads: 1 };
+  stream.elect(60_000);
   await pass(1_500);
 
   await expect(query()).rejects.toThrow('cannot fetch the log');

@@ -12,6 +12,7 @@ import {
   MAX_READ_BYTES,
   MAX_READ_ENTRIES,
   PUBLISH_TIMEOUT_MS,
+  SILENT_REPLICA_MS,
 } from '../limits.js';
 import { Backoff } from './backoff.js';
 import { LogError } from '../log-error.js';
@@ -65,9 +66,9 @@ export class StreamAccess {
     for (const listener of this.listeners) listener(entry);
   }
 
-  /** Notes that the partition's leader is being replaced, so its machine may be lost, and clients wait for the next reads. */
-  failsOver(): void {
-    this.#failoverUntilMs = this.runtime.monotonicMs() + FAILOVER_MS;
+  /** Notes that a machine may be lost, as when the partition's leader is being replaced, and that clients wait for the next reads. */
+  failsOver(durationMs = FAILOVER_MS): void {
+    this.#failoverUntilMs = Math.max(this.#failoverUntilMs, this.runtime.monotonicMs() + durationMs);
   }
 
   /**
@@ -174,19 +175,22 @@ export class StreamAccess {
     return (await this.fetch(from, maxBytes)).entries;
   }
 
-  /** Like `read`, and says whether more entries follow. */
-  async fetch(from: number, maxBytes = MAX_READ_BYTES): Promise<Fetched> {
+  /**
+   * Like `read`, and says whether more entries follow.
+   * @param suspectsLoss whether an earlier read has had no response
+   */
+  async fetch(from: number, maxBytes = MAX_READ_BYTES, suspectsLoss = false): Promise<Fetched> {
     const entries: StreamEntry[] = [];
     const reading = this.#readInto(entries, from, maxBytes);
-    if (this.runtime.monotonicMs() < this.#failoverUntilMs) {
+    if (suspectsLoss || this.runtime.monotonicMs() < this.#failoverUntilMs) {
       // NATS picks the replica at random, and also picks that of a lost machine. Only the stream's leader is known to live, but it
       // sends one entry at a time, so a replica that responds meanwhile is still preferred.
-      const hasResponded = await withTimeout(reading, this.runtime, FAILOVER_READ_MS);
-      const ofLeader =
-        entries.length === 0 ? await this.stream.firstEntry(from).catch(() => null) : undefined;
-      if (entries.length === 0 && ofLeader) return { entries: [ofLeader], isAtEnd: false };
-      if (entries.length === 0)
-        return { entries: [], isAtEnd: ofLeader === undefined || hasResponded === true };
+      const hasResponded = (await withTimeout(reading, this.runtime, FAILOVER_READ_MS)) === true;
+      const ofLeader = entries.length === 0 ? await this.#firstOfLeader(from) : undefined;
+      if (entries.length === 0) {
+        if (suspectsLoss && !hasResponded && ofLeader !== undefined) this.failsOver(SILENT_REPLICA_MS);
+        return ofLeader ?? { entries: [], isAtEnd: hasResponded };
+      }
     }
     const isWhole = await reading;
     const [first] = entries;
@@ -214,6 +218,14 @@ export class StreamAccess {
     } catch {
       return false;
     }
+  }
+
+  /** Resolves to undefined if the request fails. */
+  #firstOfLeader(from: number): Promise<Fetched | undefined> {
+    return this.stream.firstEntry(from).then(
+      (first) => ({ entries: first === undefined ? [] : [first], isAtEnd: first === undefined }),
+      () => undefined,
+    );
   }
 
   /** Reads an entry from the stream's leader once. Returns undefined if the request fails. */

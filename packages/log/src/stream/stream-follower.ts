@@ -4,7 +4,7 @@
  */
 import type { Timer } from '@grevy/protocol';
 import type { StreamEntry } from '../entry-stream.js';
-import { BEHIND_READ_MS, IDLE_READ_MS, REPEATED_FETCH_MS } from '../limits.js';
+import { BEHIND_READ_MS, IDLE_READ_MS, MAX_READ_BYTES, REPEATED_FETCH_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';
 import type { FollowedBatch, FollowOptions, LogCursor } from '../partition-log.js';
 import type { Fetched, StreamAccess } from './stream-access.js';
@@ -80,7 +80,7 @@ function fetchUntil(
   const giveUp = () => resolve({ entries: [], isAtEnd: false });
   let repetition: Timer | undefined;
   const send = () => {
-    access.fetch(from).then(resolve, reject);
+    access.fetch(from, MAX_READ_BYTES, repetition !== undefined).then(resolve, reject);
     if (isRepeated) repetition = access.runtime.after(REPEATED_FETCH_MS, send);
   };
   signal.addEventListener('abort', giveUp);
