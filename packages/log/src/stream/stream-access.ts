@@ -37,6 +37,14 @@ export type SettledEntry =
   | { readonly kind: 'other'; readonly bytes: Uint8Array; readonly last: number }
   | { readonly kind: 'given-up'; readonly reason: string };
 
+interface FetchOptions {
+  readonly maxBytes?: number;
+  /** Whether an earlier read has had no response. */
+  readonly suspectsLoss?: boolean;
+  /** Is called for each entry that a replica sends. */
+  readonly onEntry?: () => void;
+}
+
 export interface Fetched {
   readonly entries: readonly StreamEntry[];
   /** Whether the replica that has responded has no later entry. */
@@ -172,16 +180,19 @@ export class StreamAccess {
    * if the earlier entries have been compacted.
    */
   async read(from: number, maxBytes = MAX_READ_BYTES): Promise<readonly StreamEntry[]> {
-    return (await this.fetch(from, maxBytes)).entries;
+    return (await this.fetch(from, { maxBytes })).entries;
   }
 
-  /**
-   * Like `read`, and says whether more entries follow.
-   * @param suspectsLoss whether an earlier read has had no response
-   */
-  async fetch(from: number, maxBytes = MAX_READ_BYTES, suspectsLoss = false): Promise<Fetched> {
+  /** Like `read`, and says whether more entries follow. */
+  async fetch(
+    from: number,
+    { maxBytes = MAX_READ_BYTES, suspectsLoss = false, onEntry }: FetchOptions,
+  ): Promise<Fetched> {
     const entries: StreamEntry[] = [];
-    const reading = this.#readInto(entries, from, maxBytes);
+    const reading = this.#readEach(from, maxBytes, (entry) => {
+      entries.push(entry);
+      onEntry?.();
+    });
     if (suspectsLoss || this.runtime.monotonicMs() < this.#failoverUntilMs) {
       // NATS picks the replica at random, and also picks that of a lost machine. Only the stream's leader is known to live, but it
       // sends one entry at a time, so a replica that responds meanwhile is still preferred.
@@ -211,9 +222,9 @@ export class StreamAccess {
   }
 
   /** Resolves to whether the read has ended without a failure. The entries before a failure are valid. */
-  async #readInto(entries: StreamEntry[], from: number, maxBytes: number): Promise<boolean> {
+  async #readEach(from: number, maxBytes: number, take: (entry: StreamEntry) => void): Promise<boolean> {
     try {
-      for await (const entry of this.stream.read(from, maxBytes)) entries.push(entry);
+      for await (const entry of this.stream.read(from, maxBytes)) take(entry);
       return true;
     } catch {
       return false;

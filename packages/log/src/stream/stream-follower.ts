@@ -4,7 +4,7 @@
  */
 import type { Timer } from '@grevy/protocol';
 import type { StreamEntry } from '../entry-stream.js';
-import { BEHIND_READ_MS, IDLE_READ_MS, MAX_READ_BYTES, REPEATED_FETCH_MS } from '../limits.js';
+import { BEHIND_READ_MS, IDLE_READ_MS, REPEATED_FETCH_MS } from '../limits.js';
 import { LogProgress } from '../log-progress.js';
 import type { FollowedBatch, FollowOptions, LogCursor } from '../partition-log.js';
 import type { Fetched, StreamAccess } from './stream-access.js';
@@ -67,7 +67,7 @@ export async function* followStream(
 
 /**
  * Gives up a fetch when the signal aborts, so that a follower does not wait for a lost replica before it tries to lead.
- * @param isRepeated whether a slow fetch is sent again, because NATS may have chosen the replica of a lost machine. The reads of
+ * @param isRepeated whether a fetch without a response is sent again, because NATS may have chosen the replica of a lost machine. The reads of
  * a long backlog are not, because each is large.
  */
 function fetchUntil(
@@ -79,8 +79,9 @@ function fetchUntil(
   const { promise, resolve, reject } = Promise.withResolvers<Fetched>();
   const giveUp = () => resolve({ entries: [], isAtEnd: false });
   let repetition: Timer | undefined;
+  const onEntry = () => repetition?.cancel();
   const send = () => {
-    access.fetch(from, MAX_READ_BYTES, repetition !== undefined).then(resolve, reject);
+    access.fetch(from, { suspectsLoss: repetition !== undefined, onEntry }).then(resolve, reject);
     if (isRepeated) repetition = access.runtime.after(REPEATED_FETCH_MS, send);
   };
   signal.addEventListener('abort', giveUp);
