@@ -13,8 +13,8 @@ export interface EntryStream {
   /** Reads the oldest entry at or after `from` from the stream's leader. Returns undefined if there is none. */
   firstEntry(from: number): Promise<StreamEntry | undefined>;
   /**
-   * Reads at most `MAX_READ_ENTRIES` from any replica, up to its end. The replica may lag, and may still lack older entries too. It may
-   * even be on a lost machine, and the read then fails after a timeout.
+   * Reads at most `MAX_READ_ENTRIES` from any replica, up to its end. The replica may lag, and may still lack older entries
+   * too. It may even be on a lost machine, and the read then fails after a timeout.
    */
   read(from: number, maxBytes: number): AsyncIterable<StreamEntry>;
   purgeBefore(entry: number): Promise<void>;

@@ -117,6 +117,15 @@ test('a follower that cannot fetch what its leader has reported serves no query'
   await expect(query()).rejects.toThrow('cannot fetch the log');
 });
 
+test('a follower that has fetched from a lagging replica serves no query', async () => {
+  const { stream, pass, query } = await brokersAfterCommits();
+  const entriesFrom = stream.entriesFrom.bind(stream);
+  stream.entriesFrom = (from, maxBytes) => entriesFrom(from, maxBytes, 1);
+  await pass(1_500);
+
+  await expect(query()).rejects.toThrow('cannot fetch the log');
+});
+
 test('a follower of a busy partition fetches at the next heartbeat', async () => {
   const { pass, publish, lag } = await brokersAfterCommits();
   await pass(2_000);

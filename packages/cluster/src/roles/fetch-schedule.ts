@@ -9,7 +9,7 @@ import { FETCH_PERIOD_MS, FETCH_RETRY_MS, FETCH_TIMEOUT_MS } from '../limits.js'
 interface Waiter {
   /** The number of the fetch that was running or had ended when the waiter came, and so may lack what it needs. */
   readonly afterFetch: number;
-  readonly resolve: (hasFetched: boolean) => void;
+  readonly resolve: () => void;
 }
 
 export class FetchSchedule {
@@ -33,7 +33,7 @@ export class FetchSchedule {
     for (const waiter of this.#waiters) {
       if (!isAtEnd || waiter.afterFetch === this.#fetch) continue;
       this.#waiters.delete(waiter);
-      waiter.resolve(true);
+      waiter.resolve();
     }
     const { promise, resolve } = Promise.withResolvers<void>();
     const isAwaited = this.#waiters.size > 0;
@@ -53,20 +53,19 @@ export class FetchSchedule {
     this.#fetch += 1;
   }
 
-  /** Resolves to whether a fetch that began after this call has reached the end of the log in time. */
-  async catchUp(): Promise<boolean> {
-    const { promise, resolve } = Promise.withResolvers<boolean>();
+  /** Resolves when a fetch that began after this call has reached the end of the log, or after `FETCH_TIMEOUT_MS`. */
+  async catchUp(): Promise<void> {
+    const { promise, resolve } = Promise.withResolvers<void>();
     const waiter = { afterFetch: this.#fetch, resolve };
     this.#waiters.add(waiter);
     this.fetchNow();
-    const hasFetched = await withTimeout(promise, this.runtime, FETCH_TIMEOUT_MS);
+    await withTimeout(promise, this.runtime, FETCH_TIMEOUT_MS);
     this.#waiters.delete(waiter);
-    return hasFetched === true;
   }
 
   close(): void {
     this.fetchNow();
-    for (const { resolve } of this.#waiters) resolve(false);
+    for (const { resolve } of this.#waiters) resolve();
   }
 
   #nextPeriod(): Timer {

@@ -32,9 +32,9 @@ export class FollowerLag {
     return ownEntry === this.#leaderEntry && this.isCaughtUp(nowMs);
   }
 
-  /** Whether a leader has reported a later entry than `ownEntry`. */
-  isBehind(ownEntry: number): boolean {
-    return ownEntry < (this.#leaderEntry ?? 0);
+  /** The last entry that a leader has reported. */
+  get leaderEntry(): number {
+    return this.#leaderEntry ?? 0;
   }
 
   isCaughtUp(nowMs: number): boolean {

@@ -153,10 +153,11 @@ export class ReplicatedPartition {
     return this.#ranking.mayLeadStream(this.#options.runtime.monotonicMs());
   }
 
-  /** Makes a follower fetch the log. Resolves to false if that fails, and the follower is known to lack entries. */
+  /** Makes a follower fetch the log. Resolves to whether it then has all that its leader had reported before. */
   async catchUp(): Promise<boolean> {
-    const hasFetched = await this.#fetches?.catchUp();
-    return hasFetched === true || this.#role === 'leader' || !this.#lag.isBehind(this.#entry);
+    const { leaderEntry } = this.#lag;
+    await this.#fetches?.catchUp();
+    return this.#role === 'leader' || this.#entry >= leaderEntry;
   }
 
   /** Makes this replica step down if it is the leader, unless no other replica could lead. */
