@@ -1,5 +1,6 @@
 // The products of the side-by-side benchmark as they are installed: with history, and with every commit synced to disk.
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { freePort } from '../harness/free-port.mjs';
 import { SERVER_FLAGS } from '../harness/settings.mjs';
@@ -11,6 +12,8 @@ import { RunningServer } from './running-server.mjs';
 
 export const NANO_BPM = 'nano-bpm';
 const NANO_BPM_PROGRAM = 'node_modules/@nanobpm/c8ctl-plugin-nano-linux-x64/nanobpm-gateway-rest-server';
+/** A cluster of Nano BPM responds before its partitions have leaders, and then loses a deployment on some of them. */
+const NANO_BPM_ELECTION_MS = 10_000;
 
 const CHECKOUT = fileURLToPath(new URL('../../', import.meta.url));
 const SIGN_IN_SETTINGS = fileURLToPath(new URL('sign-in.yaml', import.meta.url));
@@ -155,6 +158,7 @@ function nanoBpm() {
           () => false,
         );
       if (size > 1) for (const url of urls) await server.startedWhen(() => responds(url), 500);
+      if (size > 1) await sleep(NANO_BPM_ELECTION_MS);
       return server;
     },
   };
