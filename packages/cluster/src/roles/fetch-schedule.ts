@@ -35,7 +35,7 @@ export class FetchSchedule {
       this.#waiters.delete(waiter);
       waiter.resolve();
     }
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve }: PromiseWithResolvers<void> = Promise.withResolvers();
     const isAwaited = this.#waiters.size > 0;
     const timer =
       isUrgent || isAwaited ? this.runtime.after(FETCH_RETRY_MS, () => this.fetchNow()) : this.#nextPeriod();
@@ -55,7 +55,7 @@ export class FetchSchedule {
 
   /** Resolves when a fetch that began after this call has reached the end of the log, or after `FETCH_TIMEOUT_MS`. */
   async catchUp(): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<void>();
+    const { promise, resolve }: PromiseWithResolvers<void> = Promise.withResolvers();
     const waiter = { afterFetch: this.#fetch, resolve };
     this.#waiters.add(waiter);
     this.fetchNow();

@@ -71,14 +71,15 @@ function finderOf(substrings: readonly string[]): (lines: string) => readonly st
   return (lines) => {
     const found: string[] = [];
     let match = nextMatch(lines, 0);
-    for (let start = 0, end = 0; start < lines.length; start = end + 1) {
-      end = lines.indexOf(LINE_BREAK, start);
-      if (end < 0) end = lines.length;
+    for (let start = 0; start < lines.length;) {
+      const lineBreak = lines.indexOf(LINE_BREAK, start);
+      const end = lineBreak < 0 ? lines.length : lineBreak;
       const isLong =
         end - start > INDEXED_VALUE_LENGTH &&
         lines.lastIndexOf(END_OF_VALUE, end) - start >= INDEXED_VALUE_LENGTH;
       if (isLong || match < end) found.push(lines.slice(start, end));
       if (match <= end) match = nextMatch(lines, end + 1);
+      start = end + 1;
     }
     return found;
   };
