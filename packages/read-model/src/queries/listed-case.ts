@@ -18,7 +18,7 @@ export interface WithVariables<Found> {
 
 const END_EVENT = `SELECT ${outcomeId('i.key')} AS id FROM processInstances i WHERE i.key = ?`;
 
-/** Selects the variables of the instance `?1` that have one of the names `?2`, or all. A search for each case of a page takes ten times as long. */
+/** Selects the variables of the instance `?1` that have one of the names `?2`, or all. The general search is too slow for a page of cases. */
 const OWN_VARIABLES = `SELECT n.name, ${WHOLE_VALUE} AS value FROM ${variablesOf('= ?1')} CROSS JOIN names n ON n.id = variables.name
   WHERE scope IS NULL AND ${isNotDropped('variables')} AND (?2 IS NULL OR n.name IN (SELECT value FROM json_each(?2)))
   LIMIT ${MAX_PAGE_SIZE}`;
